@@ -200,7 +200,7 @@ pub fn poster(
         &frame,
         theme,
         &player.describe(),
-        &placed(&scene, theme, (0.0, 0.0), (width, height)),
+        &fit_scene(&scene, theme, (0.0, 0.0), (width, height)),
     )
 }
 
@@ -227,7 +227,7 @@ fn mark(layer: &mut Layer, (x, y): (f32, f32)) {
 }
 
 /// Scales a scene into an area and centres it.
-fn placed(scene: &Scene, theme: Theme, (x, y): (f32, f32), (w, h): (f32, f32)) -> String {
+fn fit_scene(scene: &Scene, theme: Theme, (x, y): (f32, f32), (w, h): (f32, f32)) -> String {
     let scale = (w / scene.width).min(h / scene.height);
     let left = x + (w - scene.width * scale) / 2.0;
     let top = y + (h - scene.height * scale) / 2.0;

@@ -19,7 +19,7 @@ pub struct OfferedChart {
 }
 
 /// The charts of the open question. Those of other questions would not fit the run.
-pub fn offered(state: &PageState) -> Vec<OfferedChart> {
+pub fn offered_charts(state: &PageState) -> Vec<OfferedChart> {
     let Some(question) = state.question() else { return Vec::new() };
     let offer = |setting: &Setting| {
         let control = control_for(question, setting, state.run())?;
@@ -73,7 +73,7 @@ mod tests {
 
     #[test]
     fn a_chart_brings_its_slider_and_keeps_at_least_one_result() {
-        let chart = &offered(&open("#/quorum?explore=quorums"))[1];
+        let chart = &offered_charts(&open("#/quorum?explore=quorums"))[1];
         let mut draft = Draft::default();
         chart.toggle(&mut draft);
         assert!(draft.controls[0].target.starts_with("r=1.."), "{:?}", draft.controls);

@@ -227,7 +227,7 @@ fn nth<T: Copy + Default>(choices: &[T], index: usize) -> T {
 
 /// A label with the author's names. `renames` pairs our name with theirs; only whole words are
 /// replaced.
-pub fn renamed(label: &str, renames: &[(String, String)]) -> String {
+pub fn apply_renames(label: &str, renames: &[(String, String)]) -> String {
     let is_in_word = |letter: char| letter.is_alphanumeric() || "-_.".contains(letter);
     let mut result = String::new();
     let mut rest = label;
@@ -297,7 +297,7 @@ mod tests {
         let renames = [("C1", "C2"), ("C2", "zoë"), ("A", "fra")]
             .map(|(ours, theirs)| (ours.into(), theirs.into()));
         assert_eq!(
-            renamed("A crash of C1, C2’s, C12 or RC1", &renames),
+            apply_renames("A crash of C1, C2’s, C12 or RC1", &renames),
             "A crash of C2, zoë’s, C12 or RC1"
         );
     }

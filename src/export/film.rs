@@ -111,7 +111,12 @@ pub fn shot_at(shots: &[VideoFrame], moment: Micros) -> Option<usize> {
 
 /// Parses the video's start and end times from user input such as `2.5`, `2,5 s` or `30 ms`. The
 /// unit defaults to the page's time unit. Errors are messages for the user.
-pub fn typed(from: &str, to: &str, end: Micros, pace: Micros) -> Result<(Micros, Micros), String> {
+pub fn parse_time_range(
+    from: &str,
+    to: &str,
+    end: Micros,
+    pace: Micros,
+) -> Result<(Micros, Micros), String> {
     let moment = |said: &str| {
         let at = link::parse_moment(said, if time::counts_in_ms(pace) { MS } else { SECOND });
         let such = if time::counts_in_ms(pace) { "30 ms or 0.4 s" } else { "2.5 s or 400 ms" };
@@ -201,7 +206,7 @@ mod tests {
             ("0", "1.5s", 10 * ms, (0, 1_500 * ms)),
             ("0", "12.0 s", SECOND, (0, end)),
         ] {
-            let said = typed(from, to, end, pace);
+            let said = parse_time_range(from, to, end, pace);
             if found.0 < found.1 {
                 assert_eq!(said, Ok(found), "{from} to {to}");
             } else {
@@ -209,7 +214,7 @@ mod tests {
             }
         }
         assert_eq!(
-            typed("0", "12.04", end + 30 * ms, SECOND),
+            parse_time_range("0", "12.04", end + 30 * ms, SECOND),
             Ok((0, end + 30 * ms)),
             "the end, as it is shown"
         );
@@ -222,7 +227,7 @@ mod tests {
             ("99999999999999999999", "3", "is no time"),
         ] {
             assert!(
-                typed(from, to, end, SECOND).is_err_and(|said| said.contains(why)),
+                parse_time_range(from, to, end, SECOND).is_err_and(|said| said.contains(why)),
                 "{from} to {to}"
             );
         }

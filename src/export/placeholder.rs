@@ -49,7 +49,7 @@ impl Placeholder {
     fn attributes(&self, figure: &Figure) -> String {
         let mut attributes = String::new();
         if let Some(poster) = &self.poster {
-            attributes += &format!(" poster=\"{}\"", escaped(poster));
+            attributes += &format!(" poster=\"{}\"", escape_attribute(poster));
         }
         if figure.height.is_none() && !self.heights.is_empty() {
             let pairs: Vec<_> =
@@ -73,7 +73,7 @@ impl Placeholder {
             Some(draw::theme::Theme::Dark) => "#dark",
             None => "",
         };
-        let url = escaped(poster) + theme;
+        let url = escape_attribute(poster) + theme;
         let on_phone = self
             .size(figure, PHONE_WIDTH)
             .map(|size| source(ON_PHONE, &url, size))
@@ -81,13 +81,13 @@ impl Placeholder {
         let size = self.size(figure, COLUMN_WIDTH).map(size_attributes).unwrap_or_default();
         format!(
             "<picture>{on_phone}<img src=\"{url}\" alt=\"{}\"{size} /></picture>",
-            escaped(figure.title)
+            escape_attribute(figure.title)
         )
     }
 
     /// An invisible image as high as the figure will be.
     fn spacer(&self, figure: &Figure) -> Option<String> {
-        let url = escaped(figure.page.trim_end_matches(|letter| letter != '/')) + BLANK;
+        let url = escape_attribute(figure.page.trim_end_matches(|letter| letter != '/')) + BLANK;
         let (_, phone_height) = self.size(figure, PHONE_WIDTH)?;
         let (_, column_height) = self.size(figure, COLUMN_WIDTH)?;
         let on_phone = source(&format!("{WITH_SCRIPTS} and {ON_PHONE}"), &url, (1, phone_height));
@@ -109,7 +109,7 @@ fn size_attributes((width, height): (u32, u32)) -> String {
 }
 
 /// Escapes an attribute's value. In MDX and in templates, braces would begin code.
-fn escaped(text: &str) -> String {
+fn escape_attribute(text: &str) -> String {
     let escape = |letter: char| {
         if "&\"<>{}".contains(letter) { format!("&#{};", u32::from(letter)) } else { letter.into() }
     };

@@ -60,7 +60,8 @@ pub fn of(bytes: &[u8]) -> Vec<Offer> {
     let rank = |offer: &Offer| Reverse((offer.fit, offer.is_understood));
     let shape = Shape::of(&text);
     let best_of_topic = |topic| {
-        let mut all: Vec<_> = imported(topic, head, &text).chain(typed(topic, head)).collect();
+        let mut all: Vec<_> =
+            import_offers(topic, head, &text).chain(offer_as_typed_text(topic, head)).collect();
         all.retain(|offer| offer.fit >= offer.required_fit(shape));
         all.sort_by_key(rank);
         // A plain list may be keys or servers, and only the user knows which.
@@ -82,7 +83,7 @@ pub fn of(bytes: &[u8]) -> Vec<Offer> {
     offers
 }
 
-fn imported(topic: &'static Reading, head: &[u8], text: &str) -> impl Iterator<Item = Offer> {
+fn import_offers(topic: &'static Reading, head: &[u8], text: &str) -> impl Iterator<Item = Offer> {
     topic.imports.iter().enumerate().filter_map(move |(index, import)| {
         let fit = (import.fit)(text);
         if fit == Fit::No {
@@ -94,7 +95,7 @@ fn imported(topic: &'static Reading, head: &[u8], text: &str) -> impl Iterator<I
     })
 }
 
-fn typed(topic: &'static Reading, head: &[u8]) -> Option<Offer> {
+fn offer_as_typed_text(topic: &'static Reading, head: &[u8]) -> Option<Offer> {
     let typed = topic.typed?;
     let may_be_cut_off = head.len() >= HEAD;
     if may_be_cut_off {

@@ -12,7 +12,7 @@ pub(super) enum Undo {
 }
 
 /// A lecture's title is a part of its Markdown.
-fn renamed(item: Item, title: &str) -> Item {
+fn with_title(item: Item, title: &str) -> Item {
     if item.id.kind != Kind::Lecture {
         return Item { name: title.into(), ..item };
     }
@@ -26,7 +26,7 @@ impl Store {
     pub fn rename(&mut self, id: Id, title: &str) {
         let Some(before) = self.get(id) else { return };
         let after =
-            Item { is_other_version: false, ..renamed(self.touched(before.clone()), title) };
+            Item { is_other_version: false, ..with_title(self.touched(before.clone()), title) };
         self.undo.push(Undo::Rename { before, new_title: after.title() });
         self.put(after);
     }
@@ -35,7 +35,7 @@ impl Store {
         let Some(original) = self.get(id) else { return };
         let title = format!("{} (copy)", original.title());
         let copy =
-            renamed(Item::new(self.unused_id(id.kind), &original.body, (self.now)()), &title);
+            with_title(Item::new(self.unused_id(id.kind), &original.body, (self.now)()), &title);
         self.undo.push(Undo::RemoveCopy(copy.clone()));
         self.put(copy);
     }
@@ -82,7 +82,7 @@ impl Store {
                     return Some(format!("“{new_title}” has been renamed or deleted since."));
                 };
                 let old_title = before.title();
-                let restored = renamed(self.touched(now), &old_title);
+                let restored = with_title(self.touched(now), &old_title);
                 let Item { name, is_other_version, .. } = before;
                 self.put(Item { name, is_other_version, ..restored });
                 format!("Renamed back to “{old_title}”.")

@@ -27,7 +27,11 @@ fn shrunk<T>(usual: f32, attempt: impl Fn(f32) -> T, fits: impl Fn(&T) -> bool) 
 }
 
 /// A text box whose font is as large as fits into the slot.
-pub fn fitted(role: Role, Slot { area, size }: Slot, paragraphs: Vec<Paragraph>) -> TextBox {
+pub fn fitted_text_box(
+    role: Role,
+    Slot { area, size }: Slot,
+    paragraphs: Vec<Paragraph>,
+) -> TextBox {
     let size = shrunk(
         size,
         |size| size,
@@ -53,7 +57,7 @@ enum Section {
 /// Whether this Markdown fits on one slide of this kind, in type that a room can read.
 pub fn is_readable(kind: Kind, markdown: &str) -> bool {
     let room = if kind == Kind::Title { SUBTITLE.area } else { BODY.area };
-    let (_, _, bottom) = stacked(&sections(markdown), LEAST_TEXT_PX);
+    let (_, _, bottom) = stack_sections(&sections(markdown), LEAST_TEXT_PX);
     bottom - BODY.area.y <= room.height
 }
 
@@ -74,7 +78,7 @@ pub fn body(markdown: &str) -> (Vec<TextBox>, Vec<Table>) {
     let sections = sections(markdown);
     let (mut texts, tables, _) = shrunk(
         BODY.size,
-        |size| stacked(&sections, size),
+        |size| stack_sections(&sections, size),
         |(_, _, bottom)| *bottom <= BODY.area.bottom(),
     );
     // A single text gets the whole placeholder, so that a teacher can add to it.
@@ -90,7 +94,7 @@ pub fn rules(rules: &Rules) -> Vec<TextBox> {
         text::paragraphs_of(&Block::Rules(Rules { sections: sections.to_vec(), includes: vec![] }))
     };
     if rules.height() <= MOST_LINES_IN_ONE_COLUMN || rules.sections.len() < 2 {
-        return vec![fitted(Role::Body, BODY, paragraphs(&rules.sections))];
+        return vec![fitted_text_box(Role::Body, BODY, paragraphs(&rules.sections))];
     }
 
     let columns_at = |split| {
@@ -103,8 +107,8 @@ pub fn rules(rules: &Rules) -> Vec<TextBox> {
     let width = (TEXT_WIDTH - GAP) / 2.0;
     let column = |x| Slot { area: Area { x, width, ..BODY.area }, ..BODY };
     let mut boxes = vec![
-        fitted(Role::Body, column(MARGIN), left),
-        fitted(Role::MoreText, column(MARGIN + width + GAP), right),
+        fitted_text_box(Role::Body, column(MARGIN), left),
+        fitted_text_box(Role::MoreText, column(MARGIN + width + GAP), right),
     ];
     // A size at which no line of pseudocode has to wrap.
     let lines = boxes.iter().flat_map(|text| &text.paragraphs);
@@ -132,7 +136,7 @@ fn cells(rows: &[Vec<&str>]) -> Vec<Vec<Paragraph>> {
 }
 
 /// The sections one below the other, and where the last one ends.
-fn stacked(sections: &[Section], size: f32) -> (Vec<TextBox>, Vec<Table>, f32) {
+fn stack_sections(sections: &[Section], size: f32) -> (Vec<TextBox>, Vec<Table>, f32) {
     let mut texts = Vec::new();
     let mut tables = Vec::new();
     let mut top = BODY.area.y;

@@ -88,7 +88,7 @@ impl Deck<'_> {
         for (page, number) in pages.iter_mut().zip(earlier + 1..) {
             page.texts.extend(live_link.clone());
             if page.layout != Layout::Title {
-                page.texts.push(layout::fitted(
+                page.texts.push(layout::fitted_text_box(
                     Role::Number,
                     NUMBER,
                     vec![Paragraph::plain(&number.to_string())],
@@ -115,7 +115,7 @@ impl Deck<'_> {
             Span::link("Open the simulation", &format!("{site}{}", link::write(&run))),
         ];
         let span = candidates.into_iter().find(|span| span.link.is_some())?;
-        Some(layout::fitted(Role::LiveLink, LIVE_LINK, vec![Paragraph::of([span])]))
+        Some(layout::fitted_text_box(Role::LiveLink, LIVE_LINK, vec![Paragraph::of([span])]))
     }
 
     /// A whole lecture is too long for a link in a file. Students get the PDF, so the link has no
@@ -140,7 +140,8 @@ impl Deck<'_> {
 }
 
 fn page_with_title<Content>(slide: &Slide, layout: Layout) -> Page<Content> {
-    let title = layout::fitted(Role::Title, layout.title(), vec![Paragraph::plain(slide.title)]);
+    let title =
+        layout::fitted_text_box(Role::Title, layout.title(), vec![Paragraph::plain(slide.title)]);
     let notes = slide.notes.lines().filter(|line| !line.is_empty()).map(Paragraph::plain).collect();
     Page { layout, texts: vec![title], tables: Vec::new(), picture: None, notes }
 }
@@ -154,7 +155,7 @@ fn title_page<Content>(slide: &Slide, markdown: &str, author: &str) -> Page<Cont
     }
     let mut page = page_with_title(slide, Layout::Title);
     if !subtitle.is_empty() {
-        page.texts.push(layout::fitted(Role::Body, SUBTITLE, subtitle));
+        page.texts.push(layout::fitted_text_box(Role::Body, SUBTITLE, subtitle));
     }
     page
 }
@@ -233,7 +234,11 @@ fn chart_page(slide: &Slide, chart: &Chart) -> Page<Visual<'static>> {
         content: Visual { still, film: None },
     };
     let mut page = page_with_title(slide, Layout::Question);
-    page.texts.push(layout::fitted(Role::Body, QUESTION, vec![Paragraph::plain(&chart.title)]));
+    page.texts.push(layout::fitted_text_box(
+        Role::Body,
+        QUESTION,
+        vec![Paragraph::plain(&chart.title)],
+    ));
     page.notes.push(Paragraph::plain(&chart.note));
     Page { picture: Some(picture), ..page }
 }

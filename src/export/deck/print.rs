@@ -16,7 +16,7 @@ use sim::decimal::fixed;
 pub fn page(page: &Page<Visual>) -> Html {
     let (titles, others): (Vec<_>, Vec<_>) =
         page.texts.iter().partition(|text| text.role == Role::Title);
-    placed("svg", Area { x: 0.0, y: 0.0, width: WIDTH, height: HEIGHT })
+    positioned_element("svg", Area { x: 0.0, y: 0.0, width: WIDTH, height: HEIGHT })
         .class("printed-slide")
         .children(titles.into_iter().map(|text| text_box(text, page.layout)))
         .children(page.picture.iter().map(picture))
@@ -28,7 +28,7 @@ fn number(length: f32) -> String {
     fixed(f64::from(length), 1)
 }
 
-fn placed(name: &'static str, area: Area) -> Html {
+fn positioned_element(name: &'static str, area: Area) -> Html {
     let lengths = [("x", area.x), ("y", area.y), ("width", area.width), ("height", area.height)];
     lengths
         .into_iter()
@@ -38,12 +38,12 @@ fn placed(name: &'static str, area: Area) -> Html {
 fn picture(Picture { area, description, content }: &Picture<Visual>) -> Html {
     let still = &content.still;
     let view_box = format!("0 0 {} {}", number(still.width), number(still.height));
-    placed("svg", *area).attr("viewBox", &view_box).child(drawing(still, description))
+    positioned_element("svg", *area).attr("viewBox", &view_box).child(drawing(still, description))
 }
 
 fn text_box(text: &TextBox, layout: Layout) -> Html {
     let frame = text.role.frame().map(|colour| {
-        placed("rect", text.area)
+        positioned_element("rect", text.area)
             .attr("rx", &number(FRAME_RADIUS))
             .attr("fill", "none")
             .attr("stroke", &Theme::Light.css(colour.into()))
@@ -62,7 +62,7 @@ fn text_box(text: &TextBox, layout: Layout) -> Html {
     };
     let element = if text.role == Role::Title { "h2" } else { "p" };
     let paragraphs = text.paragraphs.iter().map(|words| paragraph(element, words));
-    let words = placed("foreignObject", text.area)
+    let words = positioned_element("foreignObject", text.area)
         .attr("font-size", &number(text.size))
         .attr("color", &Theme::Light.css(text.role.ink().into()))
         .child(div(&[face, anchor, alignment].join(" ")).children(paragraphs));
@@ -79,7 +79,9 @@ fn table(table: &Table) -> Html {
     let content = tag("table")
         .children(table.column_widths.iter().map(column))
         .children(table.rows.iter().map(row));
-    placed("foreignObject", table.area).attr("font-size", &number(table.size)).child(content)
+    positioned_element("foreignObject", table.area)
+        .attr("font-size", &number(table.size))
+        .child(content)
 }
 
 fn paragraph(element: &'static str, paragraph: &Paragraph) -> Html {

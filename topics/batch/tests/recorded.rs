@@ -2,7 +2,7 @@
 //! result row must come from the same splits, and be written by the same task.
 
 use super::runs;
-use batch::model::{File, Operation, Origin, Plan, Query, Record, combined};
+use batch::model::{File, Operation, Origin, Plan, Query, Record, sum_by_key};
 use serde_json::{Value, json};
 use testkit::Json;
 
@@ -21,7 +21,7 @@ fn rows(plan: &Plan, file: &File) -> Vec<Value> {
     for (task, input) in plan.inputs(plan.writing_stage()).iter().enumerate() {
         // A count has one row for each key.
         if plan.table.is_empty() {
-            for sum in combined(input) {
+            for sum in sum_by_key(input) {
                 let splits: Vec<_> = input
                     .iter()
                     .filter(|record| is_same(record, &sum))

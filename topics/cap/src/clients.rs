@@ -119,7 +119,7 @@ fn deliver(world: &mut World, request: Request) {
     }
 }
 
-pub fn answered(world: &mut World, id: u32, version: Version) {
+pub fn record_answer(world: &mut World, id: u32, version: Version) {
     if let Some(call) = waiting_call(world, id) {
         let outcome = Outcome::Answered(world.record.moment(world.now), version);
         end(world, Call { outcome, ..call });

@@ -116,7 +116,7 @@ impl Simulation for Rules {
 
     fn observe(world: &mut World, id: NodeId, report: Report) {
         match report {
-            Report::Answered(request, version) => clients::answered(world, request, version),
+            Report::Answered(request, version) => clients::record_answer(world, request, version),
             Report::Overwrote(key, old, new) => clients::overwritten(world, id, key, old, new),
             Report::CopyAge(request, age) => world.record.copy_age = Some((request, age)),
             Report::Worked => verdicts::watch_agreement(world),

@@ -144,7 +144,7 @@ pub fn staleness_decision(world: &World) -> Option<String> {
 }
 
 /// Whose answer a request depends on.
-pub fn awaited(world: &World, call: &Call) -> String {
+pub fn awaited_party(world: &World, call: &Call) -> String {
     let request = call.request;
     let is_up = world.is_up(request.via) && world.paused_until(request.via).is_none();
     let is_passed_on =
@@ -159,7 +159,7 @@ pub fn awaited(world: &World, call: &Call) -> String {
 
 pub fn log_call(world: &mut World, call: &Call) {
     let replica = world.title(call.request.via);
-    let awaited = awaited(world, call);
+    let awaited = awaited_party(world, call);
     let (tone, text) = match (call.outcome, call.latency()) {
         (Outcome::Waiting, _) => (Tone::Plain, format!("It waits for {awaited}.")),
         (_, None) if call.is_write() => {

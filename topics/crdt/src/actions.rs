@@ -10,7 +10,7 @@ use crate::network::Content;
 use crate::replica::Replica;
 use crate::settings::{Action, DataType};
 use crate::story;
-use crate::words::{name, name_in_sentence, quoted};
+use crate::words::{name, name_in_sentence, short_quote};
 use crate::workload::{CITIES, GROCERIES, WORDS};
 use crate::world::{Change, World, subject};
 use explainer::words::{count, no_such, within};
@@ -261,7 +261,7 @@ pub fn edit(
         _ => return Ok(()),
     };
 
-    let quoted = |text: &str| if text == " " { "a space".into() } else { quoted(text) };
+    let quoted = |text: &str| if text == " " { "a space".into() } else { short_quote(text) };
     let head = match (gone.as_str(), text) {
         ("", text) => format!("{} types {}", name(site), quoted(text)),
         (gone, "") => format!("{} deletes {}", name(site), quoted(gone)),
@@ -283,9 +283,9 @@ pub fn change_state(
     let (data_type, verb_phrase) = match intent {
         Intent::Add(amount) => (DataType::Counter, format!("adds {amount}")),
         Intent::Subtract(amount) => (DataType::Counter, format!("subtracts {amount}")),
-        Intent::Write(value) => (DataType::Register, format!("writes {}", quoted(value))),
-        Intent::Put(item) => (DataType::Set, format!("adds {}", quoted(item))),
-        Intent::Remove(item) => (DataType::Set, format!("removes {}", quoted(item))),
+        Intent::Write(value) => (DataType::Register, format!("writes {}", short_quote(value))),
+        Intent::Put(item) => (DataType::Set, format!("adds {}", short_quote(item))),
+        Intent::Remove(item) => (DataType::Set, format!("removes {}", short_quote(item))),
     };
     require_data_type(world, data_type)?;
     let before = world.replica(site).clone();

@@ -12,7 +12,7 @@ use crate::model::set::{Member, Set, SetRule};
 use crate::network::{Content, Message};
 use crate::replica::Replica;
 use crate::settings::TextRule;
-use crate::words::{id, name, name_in_sentence, quoted, times_of_day};
+use crate::words::{id, name, name_in_sentence, short_quote, times_of_day};
 use crate::world::{Change, World};
 use sim::Micros;
 
@@ -42,7 +42,7 @@ fn neighbours(first: &Item, last: &Item) -> String {
 }
 
 fn characters(items: &[Item]) -> String {
-    quoted(&items.iter().map(|item| item.character).collect::<String>())
+    short_quote(&items.iter().map(|item| item.character).collect::<String>())
 }
 
 /// The note for a text edit that a site has just made.
@@ -85,8 +85,8 @@ pub fn refusal(world: &World, site: Author, intent: Intent) -> Option<(String, S
                 .then(|| (format!("{who} refuses to subtract {amount}"), why))
         }
         (Replica::Set(set), Intent::Remove(item)) if !set.items().contains(&item) => Some((
-            format!("{who} cannot remove {}", quoted(item)),
-            format!("{who}’s set has no {}.", quoted(item)),
+            format!("{who} cannot remove {}", short_quote(item)),
+            format!("{who}’s set has no {}.", short_quote(item)),
         )),
         _ => None,
     }
@@ -127,17 +127,17 @@ pub fn own_change(
             (RegisterRule::Arrival, _) => format!("{who} overwrites its value, and sends it."),
         },
         (Replica::Set(set), Intent::Put(item)) if !set.items().contains(&item) => {
-            format!("{} has a tombstone, so adding it has no effect.", quoted(item))
+            format!("{} has a tombstone, so adding it has no effect.", short_quote(item))
         }
         (_, Intent::Put(_)) if world.settings.set == SetRule::ObservedRemove => {
             "Every add gets a tag of its own.".into()
         }
         (_, Intent::Remove(item)) => match world.settings.set {
             SetRule::ObservedRemove => {
-                format!("{who} marks each tag of {} that it has seen.", quoted(item))
+                format!("{who} marks each tag of {} that it has seen.", short_quote(item))
             }
-            SetRule::TwoPhase => format!("{who} keeps a tombstone for {}.", quoted(item)),
-            SetRule::Union => format!("{who} keeps no trace of {}.", quoted(item)),
+            SetRule::TwoPhase => format!("{who} keeps a tombstone for {}.", short_quote(item)),
+            SetRule::Union => format!("{who} keeps no trace of {}.", short_quote(item)),
         },
         _ => format!("{who} sends its whole set."),
     }
@@ -219,7 +219,7 @@ fn register_merge(
     {
         return None;
     }
-    let kept = quoted(&now.writes.first()?.value);
+    let kept = short_quote(&now.writes.first()?.value);
     if before.writes.is_empty() {
         return Some(format!("{who} had no value, and takes {kept}."));
     }
@@ -249,7 +249,10 @@ fn set_merge(
     let has = now.items();
     let sent = arrived.items();
     if let Some(item) = had.iter().chain(&sent).find(|item| has.binary_search(item).is_err()) {
-        return Some(format!("The remove left a tombstone, which cancels this {}.", quoted(item)));
+        return Some(format!(
+            "The remove left a tombstone, which cancels this {}.",
+            short_quote(item)
+        ));
     }
 
     // Of several changed members, the note is about the one that is drawn furthest left.
@@ -261,11 +264,11 @@ fn set_merge(
         let missing = had.iter().find(|item| sent.binary_search(item).is_err())?;
         return Some(format!(
             "The message has no {}, but {who} has, so it stays.",
-            quoted(missing)
+            short_quote(missing)
         ));
     };
 
-    let item = quoted(&changed.item);
+    let item = short_quote(&changed.item);
     let same_item = || now.members.iter().filter(|member| member.item == changed.item);
     let survivor = same_item().find(|member| !member.is_tombstone).and_then(|member| member.tag);
     let has_tombstone = same_item().any(|member| member.is_tombstone);

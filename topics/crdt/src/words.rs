@@ -26,7 +26,7 @@ pub fn id(id: Id) -> String {
 }
 
 /// At most this many characters of a text, without control characters.
-pub fn clipped(text: &str, most: usize) -> String {
+pub fn clip_text(text: &str, most: usize) -> String {
     let is_too_long = text.chars().nth(most).is_some();
     // The ellipsis takes the place of one character.
     let room = if is_too_long { most.saturating_sub(1) } else { most };
@@ -40,11 +40,11 @@ pub fn clipped(text: &str, most: usize) -> String {
 
 /// A few characters of a text, in which a space can be seen.
 pub fn glyphs(text: &str) -> String {
-    clipped(text, 5).replace(' ', "␣")
+    clip_text(text, 5).replace(' ', "␣")
 }
 
-pub fn quoted(text: &str) -> String {
-    format!("“{}”", clipped(text, MAX_QUOTE_LENGTH).replace(' ', "\u{a0}"))
+pub fn short_quote(text: &str) -> String {
+    format!("“{}”", clip_text(text, MAX_QUOTE_LENGTH).replace(' ', "\u{a0}"))
 }
 
 /// What a replica's user reads, for a sentence.
@@ -52,7 +52,7 @@ pub fn reading(replica: &Replica) -> String {
     match (replica, replica.value()) {
         (Replica::Counter(_), value) => value,
         (_, value) if value.is_empty() => "nothing".into(),
-        (_, value) => quoted(&value),
+        (_, value) => short_quote(&value),
     }
 }
 
@@ -66,7 +66,7 @@ pub fn reading_at_change(before: &str, replica: &Replica) -> String {
     if surplus == 0 || skipped < 2 || before == value {
         return reading(replica);
     }
-    quoted(&['…'].into_iter().chain(value.chars().skip(skipped)).collect::<String>())
+    short_quote(&['…'].into_iter().chain(value.chars().skip(skipped)).collect::<String>())
 }
 
 /// A clock's time after noon, and its seconds alone: “12:00:31.5” and “:31.5”.
@@ -84,7 +84,7 @@ pub fn effect(operation: &Operation) -> String {
         Step::Delete(length) => format!("−{length}"),
         Step::Insert(text) => format!("+{}", glyphs(text)),
     };
-    clipped(&operation.0.iter().map(step).collect::<String>(), 8)
+    clip_text(&operation.0.iter().map(step).collect::<String>(), 8)
 }
 
 /// An operation in a few characters: “+r at 2”.

@@ -100,7 +100,7 @@ fn join(world: &mut World) -> Result<(), String> {
         "It knows the address of one member, its seed node, and introduces itself there.",
     );
     world.record.trace.situation = Situation::News;
-    record::started(world, id);
+    record::handle_start(world, id);
     Ok(())
 }
 

@@ -57,7 +57,7 @@ impl Readouts for Rules {
         let listed = world.node(0).map_or(0, |first| {
             world.nodes().filter(|(id, _)| first.state(*id).is_listed()).count()
         });
-        let heartbeats = phi::watched(world).map(|(_, arrivals)| arrivals);
+        let heartbeats = phi::watched_member(world).map(|(_, arrivals)| arrivals);
         // A false alarm has no crash from which to measure.
         let detection_time = if world.is_up(tracked.subject) { None } else { tracked.declared };
 

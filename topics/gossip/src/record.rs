@@ -212,7 +212,7 @@ impl Simulation for Rules {
         trace::observe_fault(world, fault);
         match *fault {
             Fault::Restart(number) | Fault::Wipe(number) => {
-                return started(world, number as NodeId - 1);
+                return handle_start(world, number as NodeId - 1);
             }
             Fault::Crash(number) => {
                 let id = number as NodeId - 1;
@@ -443,7 +443,7 @@ fn track_change(world: &mut World, id: NodeId, change: Change) {
 }
 
 /// Handles a node's join or restart: the node contacts the first other active node as its seed.
-pub fn started(world: &mut World, id: NodeId) {
+pub fn handle_start(world: &mut World, id: NodeId) {
     world.record.end_undetected(id, world.now);
     *suspicion_status(world, id) =
         SuspicionStatus { last_crash_or_start: world.now, ..SuspicionStatus::default() };

@@ -49,7 +49,7 @@ impl Actions for World {
                 scenario.session_of(taken[*position]) != scenario.session_of(*step)
             };
             let move_button = |label, to, key| {
-                let action = self.order_action(&moves::moved(scenario, from, to));
+                let action = self.order_action(&moves::steps_after_move(scenario, from, to));
                 ActionButton::new(label, action, key).about(scenario.subject(*step))
             };
             if let Some(to) = (0..from).rfind(is_of_other_session) {

@@ -4,7 +4,7 @@ use crate::world::Scenario;
 
 /// The steps after the one at `from` has been moved to `to`. It pushes the steps of its own session
 /// ahead of it.
-pub fn moved(scenario: &Scenario, from: usize, to: usize) -> Vec<u32> {
+pub fn steps_after_move(scenario: &Scenario, from: usize, to: usize) -> Vec<u32> {
     let mut steps = scenario.taken();
     let Some(session) = steps.get(from).map(|step| scenario.session_of(*step)) else {
         return steps;

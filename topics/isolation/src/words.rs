@@ -45,7 +45,7 @@ pub fn cause(beat: &Beat, failure: Failure) -> String {
 }
 
 /// The names and values in a line of a result. `*` gives the shown columns.
-fn selected(beat: &Beat, cells: &[Datum], names: &Names) -> Vec<(String, String)> {
+fn selected_columns(beat: &Beat, cells: &[Datum], names: &Names) -> Vec<(String, String)> {
     let schema = &names.schema;
     let output = beat.query().map_or(&[][..], |query| &query.output);
     if output.is_empty() {
@@ -71,7 +71,8 @@ fn comma_list(items: impl Iterator<Item = String>) -> String {
 
 /// The values in a line of a result: `7`, or `(7, true)` if there are several.
 fn values(beat: &Beat, cells: &[Datum], names: &Names) -> String {
-    let values: Vec<_> = selected(beat, cells, names).into_iter().map(|(_, value)| value).collect();
+    let values: Vec<_> =
+        selected_columns(beat, cells, names).into_iter().map(|(_, value)| value).collect();
     if values.len() == 1 { values.concat() } else { format!("({})", values.join(", ")) }
 }
 
@@ -94,7 +95,7 @@ fn result_line(beat: &Beat, (id, cells): &Record, names: &Names) -> String {
     }
 
     if beat.result.len() == 1 {
-        let columns = selected(beat, cells, names);
+        let columns = selected_columns(beat, cells, names);
         comma_list(columns.iter().map(|(name, value)| format!("{name} = {value}")))
     } else if row == values {
         row

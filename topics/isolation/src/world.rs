@@ -307,7 +307,7 @@ impl World {
 
         let order: Vec<_> =
             letters.bytes().map(|letter| letter.to_ascii_uppercase().wrapping_sub(b'A')).collect();
-        let text = schedule::reordered(&scenario.text, &scenario.schedule, &order);
+        let text = schedule::reorder_text(&scenario.text, &scenario.schedule, &order);
         let example = || self.order_action(&scenario.taken()).to_link();
         let text = text.ok_or_else(|| {
             format!("write a session’s letter for each step, such as {}", example())

@@ -4,7 +4,7 @@ use explainer::settings::{Choice, Value};
 use isolation::model::sql::{Record, record_of};
 use isolation::model::{EngineState, Level};
 use isolation::presets::Preset;
-use isolation::schedule::{Anomaly, Outcome, Product, Run, Schedule, read, reordered, script};
+use isolation::schedule::{Anomaly, Outcome, Product, Run, Schedule, read, reorder_text, script};
 use isolation::table::{self, COLUMNS, Cell, ROWS};
 use sim::random::{Stream, stream};
 
@@ -38,7 +38,7 @@ fn shuffled(random: &mut Stream, text: &str) -> Schedule {
     for last in 1..order.len() {
         order.swap(last, random.below(last as u32 + 1) as usize);
     }
-    understood(&reordered(text, &schedule, &order).expect("each step once"))
+    understood(&reorder_text(text, &schedule, &order).expect("each step once"))
 }
 
 #[test]

@@ -4,7 +4,7 @@ use super::runs;
 use super::schedules::{effects, understood};
 use explainer::{Fit, Player, View};
 use isolation::model::Level;
-use isolation::schedule::{Product, Run, read, reordered, script};
+use isolation::schedule::{Product, Run, read, reorder_text, script};
 use sim::random::stream;
 
 const TABLE: &str = "CREATE TABLE crew (id int PRIMARY KEY, awake boolean, pay int);\n\
@@ -155,7 +155,7 @@ fn every_paste_can_be_reordered_and_copied() {
         let product = Product::Postgres;
         let run = |schedule: &_| Run::new(schedule, product, Level::ReadCommitted);
         let order: Vec<_> = schedule.serial().steps.iter().map(|step| step.session).collect();
-        let moved = understood(&reordered(text, &schedule, &order).expect("each step once"));
+        let moved = understood(&reorder_text(text, &schedule, &order).expect("each step once"));
         assert_eq!(effects(&run(&moved)), effects(&run(&schedule.serial())), "{text}");
         let copied = understood(&script(&schedule, &run(&schedule), product));
         let answers = |run: Run| {

@@ -52,13 +52,13 @@ impl Actions for World {
                 }
                 self.replace_request(at, text);
             }
-            Action::Add(id) => self.edit(at, &edit::added(&self.setup, *id)?)?,
+            Action::Add(id) => self.edit(at, &edit::with_trip_added(&self.setup, *id)?)?,
             Action::More(line) => self.change(at, *line, Change::More)?,
             Action::Fewer(line) => self.change(at, *line, Change::Fewer)?,
             Action::Parallel(line) => self.change(at, *line, Change::Parallel)?,
             Action::Remove(line) => self.change(at, *line, Change::Remove)?,
             Action::Vary(line) => self.change(at, *line, Change::Vary)?,
-            Action::Clear => self.edit(at, &edit::cleared(&self.setup))?,
+            Action::Clear => self.edit(at, &edit::without_steps(&self.setup))?,
             Action::Table => {
                 self.is_table_open = !self.is_table_open;
                 self.selected_at = at;
@@ -138,7 +138,7 @@ impl World {
     fn change(&mut self, at: Micros, line: u32, change: Change) -> Result<(), String> {
         let leg = self.setup.legs.iter().find(|leg| leg.line + 1 == line as usize);
         let leg = leg.ok_or_else(|| format!("the request has no step on line {line}"))?;
-        self.edit(at, &edit::changed(&self.setup, leg, change)?)
+        self.edit(at, &edit::with_step_changed(&self.setup, leg, change)?)
     }
 
     /// Replaces the request with a text that a button has written, unless that text has a new

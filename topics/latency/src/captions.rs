@@ -147,7 +147,10 @@ pub fn initial_request(setup: &Setup, at: Micros) -> Event {
                 "Its bar is as long as the step takes."
             };
             (
-                format!("A request with one step: {}.", shortened(setup.title().unwrap_or(WHOLE))),
+                format!(
+                    "A request with one step: {}.",
+                    shorten_name(setup.title().unwrap_or(WHOLE))
+                ),
                 text.into(),
             )
         }
@@ -160,7 +163,7 @@ pub fn initial_request(setup: &Setup, at: Micros) -> Event {
 }
 
 /// The name of a step, cut off if it is too long for a sentence.
-pub fn shortened(name: &str) -> String {
+pub fn shorten_name(name: &str) -> String {
     const MOST_LETTERS: usize = 40;
     words::shortened(name, MOST_LETTERS)
 }
@@ -182,7 +185,7 @@ pub fn path(world: &World, at: Micros) -> Event {
     let head = if path.varies() || path.body.is_empty() || path.budget.is_some() {
         request_times::verdict(world)
     } else {
-        let title = shortened(setup.title().unwrap_or(WHOLE));
+        let title = shorten_name(setup.title().unwrap_or(WHOLE));
         format!("{title}: {}.", time(setup.outcome().median))
     };
     Event { at, head, text: comment_on_request(world), tone: Tone::Plain, subject: None }
@@ -211,7 +214,7 @@ fn comment_on_request(world: &World) -> String {
         let previous_ns = previous.outcome().median;
         let name = match previous.title() {
             None => "the previous request".to_string(),
-            Some(title) => format!("“{}”", shortened(title)),
+            Some(title) => format!("“{}”", shorten_name(title)),
         };
         let ratio = ratio_in_words(median_ns / previous_ns);
         return format!("This is {ratio} {name} ({}).", time(previous_ns));

@@ -104,7 +104,7 @@ impl Change {
 }
 
 /// The text after a change of one step.
-pub fn changed(setup: &Setup, leg: &Leg, change: Change) -> Result<String, String> {
+pub fn with_step_changed(setup: &Setup, leg: &Leg, change: Change) -> Result<String, String> {
     let result = change.result(leg)?;
     let numbers = setup.settings.number_set();
     let later_legs = setup.legs.iter().filter(|other| other.line > leg.line);
@@ -175,12 +175,12 @@ fn with_amount(line: &str, concurrency: Concurrency, count: u32, numbers: Number
 
 /// The text with the trip of the latency number `id`, counted from 1, or with more of it if it is
 /// there already.
-pub fn added(setup: &Setup, id: u32) -> Result<String, String> {
+pub fn with_trip_added(setup: &Setup, id: u32) -> Result<String, String> {
     let number_index = (id as usize).wrapping_sub(1);
     let trip =
         trip_line(setup, number_index).ok_or_else(|| no_such("operation", id, NUMBERS.len()))?;
     match (step_with_trip(setup, number_index), setup.text.trim_end()) {
-        (Some(leg), _) => changed(setup, leg, Change::More),
+        (Some(leg), _) => with_step_changed(setup, leg, Change::More),
         (None, "") => Ok(trip),
         (None, text) => Ok(format!("{text}\n{trip}")),
     }
@@ -207,7 +207,7 @@ pub fn step_with_trip(setup: &Setup, number_index: usize) -> Option<&Leg> {
 }
 
 /// The text without its steps. The budget stays.
-pub fn cleared(setup: &Setup) -> String {
+pub fn without_steps(setup: &Setup) -> String {
     let budget_line = setup.path.budget.and_then(|(_, line)| setup.text.lines().nth(line));
     budget_line.unwrap_or_default().trim().into()
 }

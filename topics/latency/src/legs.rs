@@ -158,7 +158,7 @@ impl Leg {
     }
 
     /// Such as “shards × 100”, for its label or a short form of it.
-    pub fn counted(&self, label: &str) -> String {
+    pub fn label_with_count(&self, label: &str) -> String {
         if self.count > 1 {
             format!("{label} × {}", words::number(self.count))
         } else {
@@ -167,7 +167,7 @@ impl Leg {
     }
 
     /// Such as “shards, 100 in parallel” or “shards, 100 × 2 replicas”.
-    pub fn arranged(&self, label: &str) -> String {
+    pub fn label_with_arrangement(&self, label: &str) -> String {
         if let Some(replicas) = self.replicas {
             return format!("{label}, {} × {replicas} replicas", words::number(self.count));
         }
@@ -180,7 +180,7 @@ impl Leg {
     }
 
     pub fn arranged_label(&self) -> String {
-        self.arranged(&self.label)
+        self.label_with_arrangement(&self.label)
     }
 
     pub fn name(&self) -> String {

@@ -7,8 +7,8 @@ use crate::captions;
 use crate::model::show::{MS, humanised, part, time, two};
 use crate::model::table::{NUMBERS, Number};
 use crate::request_times::{
-    calculated, median, p99, part_times, shown_times, slow_percent, slow_share, slowest, steps,
-    unread_lines,
+    format_calculated_time, median, p99, part_times, shown_times, slow_percent, slow_share,
+    slowest, steps, unread_lines,
 };
 use crate::subjects;
 use crate::world::World;
@@ -64,7 +64,7 @@ impl Readouts for World {
         let [median_ns, p99_ns] = shown_times(setup);
         let exact_ns = setup.outcome().median;
         let (ns, formatted) = if self.has_rows() && !varies {
-            (exact_ns, calculated(exact_ns))
+            (exact_ns, format_calculated_time(exact_ns))
         } else {
             (median_ns, median(self))
         };

@@ -5,7 +5,7 @@
 //! `outcome.requests > 1` means that a result has a sampling error.
 
 use crate::budget::{Budget, BudgetStatus};
-use crate::captions::shortened;
+use crate::captions::shorten_name;
 use crate::model::path::{Kind, Node, Path};
 use crate::model::sample::{Outcome, Row};
 use crate::model::show::{
@@ -79,7 +79,7 @@ pub fn cause(world: &World) -> String {
     let roughly = if outcome.requests > 1 { "about " } else { "" };
     format!(
         "Slow requests spend {roughly}{percent}% of their time in “{}”.",
-        shortened(&line.label)
+        shorten_name(&line.label)
     )
 }
 
@@ -90,7 +90,7 @@ pub fn median(world: &World) -> String {
 }
 
 /// A time that is calculated and not sampled, as the worksheet shows it: “11.86 s”.
-pub fn calculated(ns: f64) -> String {
+pub fn format_calculated_time(ns: f64) -> String {
     const FIGURES: u32 = 4;
     exact_time(significant(ns, FIGURES))
 }

@@ -106,7 +106,7 @@ fn total_with(world: &World, line: usize, replacement: &str) -> Option<String> {
         return None;
     }
     Some(match path.at(0.5) {
-        Some(ns) => calculated(world, ns),
+        Some(ns) => format_fixed_time(world, ns),
         None => {
             format!("about {}", rounded(sample::run(&path, SAMPLES, world.setup.seed).median, 2))
         }
@@ -115,8 +115,8 @@ fn total_with(world: &World, line: usize, replacement: &str) -> Option<String> {
 
 /// Formats a time that does not vary. Beside the journey picture it is rounded as it is there, so
 /// that both show the same value.
-fn calculated(world: &World, ns: f64) -> String {
-    if world.is_journey() { time(ns) } else { request_times::calculated(ns) }
+fn format_fixed_time(world: &World, ns: f64) -> String {
+    if world.is_journey() { time(ns) } else { request_times::format_calculated_time(ns) }
 }
 
 /// The total below the lines. It names the lines that it leaves out because of errors.
@@ -135,7 +135,7 @@ fn total(world: &World) -> Total {
     let value = if setup.legs.is_empty() {
         "–".into()
     } else {
-        calculated(world, setup.outcome().median)
+        format_fixed_time(world, setup.outcome().median)
     };
     if setup.path.adds_percentiles {
         let detail = "neither the median nor p99".into();
@@ -180,8 +180,11 @@ fn step_note(world: &World, line: usize) -> Note {
     let [median, p99] = step_times(row);
     let range = if median == p99 { String::new() } else { format!("p99 {p99}") };
     let rough = slow_phrase(&outcome, row).unwrap_or_default();
-    let result =
-        if !row.drawn && row.median == row.p99 { calculated(world, row.median) } else { median };
+    let result = if !row.drawn && row.median == row.p99 {
+        format_fixed_time(world, row.median)
+    } else {
+        median
+    };
     Note { result, rough, range, ..Note::default() }
 }
 

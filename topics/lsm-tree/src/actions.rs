@@ -10,7 +10,7 @@ use std::rc::Rc;
 use steps::{Actions, Step, Story, Touch};
 use storage::lsm::Entry;
 use storage::lsm::strategy::Plan;
-use storage::workload::shuffled;
+use storage::workload::permuted_index;
 
 /// With more tables than this, actions add no more.
 const MOST_TABLES: usize = 600;
@@ -274,6 +274,6 @@ fn slow(touch: Touch, detail: Detail) -> Step<Detail> {
 fn example_key(store: &Store) -> u32 {
     let turn = store.lsm.counters().gets + store.lsm.counters().writes;
     let stored = store.lsm.tables().last().map(|table| table.entries()).unwrap_or_default();
-    let entry = stored.get(shuffled(0, stored.len() as u32, turn) as usize);
-    entry.map_or(shuffled(0, store.key_range() as u32, turn), |entry| entry.key as u32)
+    let entry = stored.get(permuted_index(0, stored.len() as u32, turn) as usize);
+    entry.map_or(permuted_index(0, store.key_range() as u32, turn), |entry| entry.key as u32)
 }

@@ -216,7 +216,9 @@ fn strike(saga: &mut Saga, fault: Fault) -> Caption {
     saga.next_fault = Some(fault);
     match saga.strike_next() {
         Some(happening) => announce(saga, happening),
-        None => Caption::warning(words::armed(fault), "No message is on its way yet."),
+        None => {
+            Caption::warning(words::announce_armed_fault(fault), "No message is on its way yet.")
+        }
     }
 }
 

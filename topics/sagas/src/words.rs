@@ -82,7 +82,7 @@ pub fn change(amount: i32) -> String {
 }
 
 /// The announcement of a fault that waits for the next message.
-pub fn armed(fault: Fault) -> String {
+pub fn announce_armed_fault(fault: Fault) -> String {
     let fate = match fault {
         Fault::Loss => "lost",
         Fault::Duplicate => "duplicated",

@@ -76,13 +76,13 @@ impl Estimate {
                     }
                 }
             };
-            rounded(self.value(line) / size) + unit
+            format_three_digits(self.value(line) / size) + unit
         })
     }
 }
 
 /// A number with three significant digits: “5,070”, “1.74 million”.
-pub fn rounded(value: f64) -> String {
+pub fn format_three_digits(value: f64) -> String {
     number::words(number::to_digits(value, 3))
 }
 

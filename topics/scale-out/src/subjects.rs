@@ -1,7 +1,7 @@
 //! Names and descriptions of the system's components, for tooltips and screen readers. Strings such
 //! as `"machines"` are lines of the sheet (see `crate::sheet`).
 
-use crate::sheet::rounded;
+use crate::sheet::format_three_digits;
 use crate::world::{Failure, World};
 use draw::scene::Subject;
 use explainer::Subjects;
@@ -51,7 +51,7 @@ impl World {
         match component {
             Dns if self.system.has(SecondSite) => "nearest site".into(),
             Dns => "1 address".into(),
-            Users => rounded(value("users")),
+            Users => format_three_digits(value("users")),
             Cdn => self.estimate.fill_template("{traffic}"),
             SecondSite => count(value("machines") as usize / 2, "host"),
             Balancer => self.estimate.fill_template("{requests}/s"),

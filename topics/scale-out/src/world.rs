@@ -4,7 +4,7 @@
 //! again (see `crate::sheet`), and logs one event.
 
 use crate::settings::{Growth, MOST_USERS, Settings};
-use crate::sheet::{Estimate, rounded};
+use crate::sheet::{Estimate, format_three_digits};
 use crate::stages::{STAGES, Stage};
 use crate::subjects;
 use estimate::number;
@@ -365,7 +365,7 @@ impl World {
 
     /// How the system copes, in a sentence.
     pub fn status_sentence(&self) -> String {
-        let percent = |share: f64| rounded(100.0 * share);
+        let percent = |share: f64| format_three_digits(100.0 * share);
         if self.unreachable() > 0.0 {
             return format!(
                 "No other machine can take over, so {}% of the requests fail.",
@@ -394,7 +394,7 @@ impl World {
     fn calm_sentence(&self) -> String {
         // With manual growth, finding the limit is the reader's task.
         if self.system.built == 0 && self.settings.adds_parts() {
-            let most = rounded(STAGES[0].threshold(&self.estimate));
+            let most = format_three_digits(STAGES[0].threshold(&self.estimate));
             return format!(
                 "One machine runs the web server and the database. It is enough for {most} daily \
          users."

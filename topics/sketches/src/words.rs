@@ -8,7 +8,7 @@ pub fn brief(item: &str) -> String {
 }
 
 /// “a”, “a and b”, “a, b and c”, “a, b, c and 4 more”.
-pub fn listed(words: &[String]) -> String {
+pub fn list_in_words(words: &[String]) -> String {
     match words {
         [first, second, third, rest @ ..] if rest.len() > 1 => {
             format!("{first}, {second}, {third} and {} more", rest.len())

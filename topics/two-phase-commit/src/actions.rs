@@ -52,7 +52,7 @@ impl Actions for Rules {
         }
 
         // In these labels, `@` is replaced by the node's name.
-        for id in record::blocked(world) {
+        for id in record::blocked_participants(world) {
             let number = u32::from(id) + 1;
             buttons.push(world.node_button(
                 id,
@@ -99,7 +99,7 @@ fn again(world: &mut World, word: &str) -> Result<(), String> {
 /// An operator ends a prepared transaction by hand.
 fn resolve(world: &mut World, number: u32, outcome: Outcome) -> Result<(), String> {
     let id = world.running_id(number)?;
-    if !record::blocked(world).contains(&id) {
+    if !record::blocked_participants(world).contains(&id) {
         return Err(format!(
             "{} has no prepared transaction; choose a database that is in doubt",
             world.name(id)

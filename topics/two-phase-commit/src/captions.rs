@@ -16,7 +16,7 @@ pub fn begin(world: &mut World) {
     world.log_event(Tone::Plain, None, &head, text);
 }
 
-pub fn logged(world: &mut World, id: NodeId, entry: Entry) {
+pub fn announce_log_entry(world: &mut World, id: NodeId, entry: Entry) {
     let setup = world.settings.setup();
     let is_participant = setup.participants().contains(&id);
     let is_row = setup.variant == Variant::Percolator;
@@ -86,7 +86,7 @@ fn log_action(world: &mut World, tone: Tone, id: NodeId, does: &str, text: &str)
 /// Logs only a participant's first timeout in doubt, because the later ones repeat it.
 pub fn timed_out(world: &mut World, id: NodeId) {
     let is_first = record::time_in_doubt(world, id) < 2 * world.settings.timeout.micros();
-    if is_first && record::blocked(world).contains(&id) {
+    if is_first && record::blocked_participants(world).contains(&id) {
         let text = match world.settings.variant {
             Variant::Percolator => {
                 "Its lock has expired, so a waiting reader checks the primary row."

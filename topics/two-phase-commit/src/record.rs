@@ -100,7 +100,7 @@ impl Simulation for Rules {
             Report::Logged { entry, is_forced } => {
                 world.record.forced_writes += u32::from(is_forced);
                 update_row(world, id);
-                captions::logged(world, id, entry);
+                captions::announce_log_entry(world, id, entry);
                 if matches!(entry, Entry::Decided(_)) {
                     check_atomicity(world);
                 }
@@ -156,7 +156,7 @@ pub fn ended_with(world: &World, outcome: Outcome) -> Vec<NodeId> {
 }
 
 /// The participants that run and are in doubt.
-pub fn blocked(world: &World) -> Vec<NodeId> {
+pub fn blocked_participants(world: &World) -> Vec<NodeId> {
     let mut blocked = participants_that(world, State::is_in_doubt);
     blocked.retain(|id| world.is_up(*id));
     blocked
@@ -259,7 +259,7 @@ fn incident_at_timeout(world: &World, id: NodeId) -> Option<Incident> {
     if world.record.row(id).prepared_at.is_none() {
         return Some(Incident::GaveUp);
     }
-    if !blocked(world).contains(&id) {
+    if !blocked_participants(world).contains(&id) {
         return None;
     }
     match (world.settings.variant, world.settings.doubt) {
@@ -272,7 +272,9 @@ fn incident_at_timeout(world: &World, id: NodeId) -> Option<Incident> {
 fn check_blocking(world: &mut World, id: NodeId) {
     let limit = TIMEOUTS_IN_DOUBT * world.settings.timeout.micros();
     let since = world.record.row(id).queue_since.max(world.record.row(id).prepared_at);
-    if blocked(world).contains(&id) && since.is_some_and(|since| world.now - since >= limit) {
+    if blocked_participants(world).contains(&id)
+        && since.is_some_and(|since| world.now - since >= limit)
+    {
         let why = format!("{} still holds its lock, and knows no outcome.", world.link(id));
         world.violate(Invariant::Unblocked, why);
     }

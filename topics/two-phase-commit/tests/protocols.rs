@@ -63,7 +63,7 @@ fn every_crash_point_crashes_a_node_and_only_two_phase_commit_blocks() {
             );
             let blocks =
                 variant == Variant::TwoPhase && (Point::AskedOne..Point::Told).contains(&crash);
-            assert_eq!(!record::blocked(&world).is_empty(), blocks, "{place}");
+            assert_eq!(!record::blocked_participants(&world).is_empty(), blocks, "{place}");
             assert_eq!(world.violations.holds(record::Invariant::Unblocked), !blocks, "{place}");
             restart_all(&mut world);
             world.advance(6 * SECOND);

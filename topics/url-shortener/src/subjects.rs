@@ -1,7 +1,7 @@
 //! What the reader can select in the picture, with names and states, and text for screen readers.
 
 use crate::model::{Guard, Scheme, State};
-use crate::site::{Page, Site, Stage, USERS, abbreviated};
+use crate::site::{Page, Site, Stage, USERS, abbreviate};
 use draw::scene::Subject;
 use explainer::words::count;
 use steps::{Moment, SubjectInfo, Subjects};
@@ -42,7 +42,7 @@ impl Subjects for Site {
         let (name, state) = match subject {
             DATABASE => ("The database", count(table.count(State::Stored), "link")),
             LINK if self.stored_link().is_live(self.now) => {
-                ("A’s link", format!("leads to {}", abbreviated(&self.link.address)))
+                ("A’s link", format!("leads to {}", abbreviate(&self.link.address)))
             }
             LINK => ("A’s link", "has ended".into()),
             SERVER => ("The server", format!("answers with {}", settings.redirect().status)),
@@ -69,7 +69,7 @@ impl Subjects for Site {
                     Page::Loading => "waits for a page".into(),
                     Page::NotFound => "sees a 404".into(),
                     Page::Shown(address) | Page::Wrong(address) => {
-                        format!("sees {}", abbreviated(address))
+                        format!("sees {}", abbreviate(address))
                     }
                 };
                 (USERS[index], state)
@@ -98,7 +98,7 @@ impl Subjects for Site {
         format!(
             "{stage} The database holds {links}. A’s link is {}, made for {}.",
             site.short_link(),
-            abbreviated(&site.link.address)
+            abbreviate(&site.link.address)
         )
     }
 }

@@ -69,7 +69,7 @@ pub fn between(before: &Layer, after: &Layer) -> Change {
         let cloud_moved = cloud_movement(before.cloud.as_ref(), after.cloud.as_ref());
         return Change { areas: None, moved: larger_if_known(moved, cloud_moved) };
     }
-    Change { areas: merged(areas), moved }
+    Change { areas: merge_areas(areas), moved }
 }
 
 /// Strips the shapes with which both lists begin, and those with which both end.
@@ -199,7 +199,7 @@ fn union(a: Area, b: Area) -> Area {
 
 /// Merges areas whose bounding box is no larger than their combined size, then merges the closest
 /// pairs until at most `MAX_AREAS` remain. `None` if an area is not finite.
-fn merged(areas: Vec<Area>) -> Option<Vec<Area>> {
+fn merge_areas(areas: Vec<Area>) -> Option<Vec<Area>> {
     let is_free_to_merge = |a: Area, b: Area| size(union(a, b)) <= size(a) + size(b);
 
     let mut merged: Vec<Area> = Vec::new();

@@ -113,8 +113,8 @@ impl Figure<'_> {
     }
 
     fn iframe_with(&self, style_attribute: &str) -> String {
-        let source = escaped(&self.source());
-        let title = escaped(self.title);
+        let source = escape_html(&self.source());
+        let title = escape_html(self.title);
         let width = self.width.map_or("100%".to_string(), |width| width.to_string());
         let height = self.height.unwrap_or_else(|| self.estimated_height());
         // `boot.js` takes the query from the iframe's name if a redirect has dropped it.
@@ -134,14 +134,14 @@ impl Figure<'_> {
     pub fn element(&self) -> String {
         let params = self.fragment.split_once('?').map_or("", |(_, params)| params);
         let attributes = self.element_attributes(params);
-        let folder = escaped(self.folder());
-        let address = escaped(&self.live_address());
+        let folder = escape_html(self.folder());
+        let address = escape_html(&self.live_address());
 
         // In feeds, and in browsers without scripts, people see only the link inside the element.
         // The explainer's preview image shows its default run, so it would misrepresent any other.
         let fallback = if params.is_empty() {
             let slug = self.slug;
-            let title = escaped(self.title);
+            let title = escape_html(self.title);
             format!("<img src=\"{folder}cards/{slug}.png\" alt=\"{title}\" width=\"100%\" />")
         } else {
             escaped_content(self.title)
@@ -207,11 +207,11 @@ impl Figure<'_> {
 
 /// An HTML attribute, with a space before it.
 fn attribute(name: &str, value: &str) -> String {
-    format!(" {name}=\"{}\"", escaped(value))
+    format!(" {name}=\"{}\"", escape_html(value))
 }
 
 /// Escapes a text for HTML. In MDX and in templates, braces would begin code.
-fn escaped(text: &str) -> String {
+fn escape_html(text: &str) -> String {
     let html =
         text.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;").replace('>', "&gt;");
     html.replace('{', "&#123;").replace('}', "&#125;")
@@ -223,7 +223,7 @@ fn escaped_content(text: &str) -> String {
 
     // MDX would turn a URL or an email address into a link inside the element's link, even if it is
     // escaped. An invisible `<wbr />` in the middle hides it.
-    let mut html = escaped(text)
+    let mut html = escape_html(text)
         .replace("://", ":<wbr />//")
         .replace("www.", "www<wbr />.")
         .replace('@', "<wbr />@");

@@ -88,12 +88,12 @@ fn check_version(lines: &[Line]) -> Result<(), LineError> {
 }
 
 /// The text that begins with `first`, and may continue on the following lines.
-fn wrapped(line: Line, first: &str, rest: &mut Lines) -> Template {
+fn read_wrapped_text(line: Line, first: &str, rest: &mut Lines) -> Template {
     Template { line: line.number, text: rest.continued(first, is_wrapped) }
 }
 
 /// Splits a line of the form `- Key: value`.
-fn keyed(line: Line<'_>) -> Option<(Key, &str)> {
+fn split_key_and_value(line: Line<'_>) -> Option<(Key, &str)> {
     Key::ALL.iter().find_map(|(key, name)| Some((*key, line.after(name)?)))
 }
 
@@ -101,7 +101,7 @@ fn read_list(rest: &mut Lines, lines: &mut Vec<(Key, Template)>) -> Result<(), L
     // As in a lesson, “Answer:” needs no dash.
     while let Some((line, item)) = rest.take(|line| line.item().or(line.after(Key::Answer.name())))
     {
-        let Some((key, value)) = keyed(line) else {
+        let Some((key, value)) = split_key_and_value(line) else {
             let name = item.split(':').next().unwrap_or(item);
             let known = Key::ALL.map(|(_, name)| name).join(", ");
             return line.error(format!(
@@ -115,7 +115,7 @@ fn read_list(rest: &mut Lines, lines: &mut Vec<(Key, Template)>) -> Result<(), L
                 key.name()
             ));
         }
-        lines.push((key, wrapped(line, value, rest)));
+        lines.push((key, read_wrapped_text(line, value, rest)));
     }
     Ok(())
 }
@@ -127,18 +127,20 @@ fn read_options(rest: &mut Lines) -> Result<Vec<(Template, Option<Template>)>, L
             return line
                 .error(format!("a question may have {MOST_OPTIONS} answers; remove this one"));
         }
-        let option = wrapped(line, first, rest);
+        let option = read_wrapped_text(line, first, rest);
         // A list item under an answer is its remark, unless it begins the second list.
-        let remark = rest.take(|line| if keyed(line).is_some() { None } else { line.item() });
-        options.push((option, remark.map(|(line, first)| wrapped(line, first, rest))));
+        let remark =
+            rest.take(|line| if split_key_and_value(line).is_some() { None } else { line.item() });
+        options.push((option, remark.map(|(line, first)| read_wrapped_text(line, first, rest))));
     }
     Ok(options)
 }
 
 fn read_explanation(mut rest: Lines, last_line: usize) -> Result<Template, LineError> {
     let line = Lines(rest.0).any().map_or(last_line, |line| line.number);
-    let is_property =
-        |line: &Line| !line.is_code && line.item().is_some() && keyed(*line).is_some();
+    let is_property = |line: &Line| {
+        !line.is_code && line.item().is_some() && split_key_and_value(*line).is_some()
+    };
     let stray = rest.0.iter().copied().find(is_property);
     let text = rest.text();
     match stray.or(rest.any()) {

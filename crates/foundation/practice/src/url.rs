@@ -39,7 +39,7 @@ pub fn named(link: &Link, ours: &[Exercise]) -> Result<Vec<Exercise>, String> {
     for (key, value) in &link.parts {
         let found = match key.as_str() {
             OWN => vec![own(value)?],
-            OURS | TOPICS => listed(value, ours)?,
+            OURS | TOPICS => exercises_in_list(value, ours)?,
             _ => continue,
         };
         for exercise in found {
@@ -58,7 +58,7 @@ fn own(packed: &str) -> Result<Exercise, String> {
 }
 
 /// The built-in exercises for a list of topics and exercise ids, separated by commas.
-fn listed(names: &str, ours: &[Exercise]) -> Result<Vec<Exercise>, String> {
+fn exercises_in_list(names: &str, ours: &[Exercise]) -> Result<Vec<Exercise>, String> {
     let mut all = Vec::new();
     for name in names.split(',').map(str::trim) {
         let found: Vec<_> = ours

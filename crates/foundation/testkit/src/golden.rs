@@ -17,7 +17,7 @@ const DRAW_INTO: &str = "DRAW_PICTURES_INTO";
 
 /// A picture's lines in the list. The texts are sorted, so that a diff shows those that came or
 /// went, and not those that moved.
-fn listed(snapshot: &Snapshot) -> String {
+fn snapshot_lines(snapshot: &Snapshot) -> String {
     let mut counts = BTreeMap::new();
     for shape in snapshot.scene.shapes() {
         if let Shape::Text { text, .. } = shape {
@@ -48,8 +48,11 @@ fn is_kept_whole(topic: &Registration, snapshot: &Snapshot) -> bool {
 fn draw_into(folder: &Path, snapshots: &[Snapshot], is_drawn: impl Fn(&Snapshot) -> bool) {
     let _ = fs::remove_dir_all(folder);
     fs::create_dir_all(folder).expect("a folder to write to");
-    fs::write(folder.join("pictures.txt"), snapshots.iter().map(listed).collect::<String>())
-        .expect("a file");
+    fs::write(
+        folder.join("pictures.txt"),
+        snapshots.iter().map(snapshot_lines).collect::<String>(),
+    )
+    .expect("a file");
     for snapshot in snapshots.iter().filter(|snapshot| is_drawn(snapshot)) {
         fs::write(folder.join(format!("{}.svg", snapshot.name)), snapshot.svg()).expect("a file");
     }
@@ -67,7 +70,7 @@ pub fn every_picture_looks_as_it_did(topic: &Registration) {
         });
     }
     let approved = files::read(topic, LIST);
-    let drawn: String = snapshots.iter().map(listed).collect();
+    let drawn: String = snapshots.iter().map(snapshot_lines).collect();
     // A heading has a picture's name and digest, so a changed picture's is in only one of the
     // lists.
     let headings =

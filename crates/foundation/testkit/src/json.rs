@@ -103,23 +103,23 @@ pub trait Json {
 impl Json for Value {
     fn to<'a, T: FromJson<'a>>(&'a self) -> T {
         let Some(converted) = T::from_json(self) else {
-            panic!("{} is not {}", quoted(self), T::expected())
+            panic!("{} is not {}", short_quote(self), T::expected())
         };
         converted
     }
 
     fn field<'a, T: FromJson<'a>>(&'a self, key: impl Key) -> T {
         let Some(value) = self.get(&key) else {
-            panic!("field {key:?} is missing in {}", quoted(self))
+            panic!("field {key:?} is missing in {}", short_quote(self))
         };
         let Some(converted) = T::from_json(value) else {
-            panic!("field {key:?} must be {}, but is {}", T::expected(), quoted(value))
+            panic!("field {key:?} must be {}, but is {}", T::expected(), short_quote(value))
         };
         converted
     }
 }
 
-fn quoted(value: &Value) -> String {
+fn short_quote(value: &Value) -> String {
     let mut text = value.to_string();
     if let Some((end, _)) = text.char_indices().nth(QUOTED_CHARS) {
         text.replace_range(end.., "…");

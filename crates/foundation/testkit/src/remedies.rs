@@ -21,7 +21,7 @@ struct Snippet {
 
 /// Prints every snippet as a line of JSON, for the recorder.
 pub fn print_offered(topic: &Registration) {
-    for (snippet, remedy) in offered(topic) {
+    for (snippet, remedy) in remedy_snippets(topic) {
         println!(
             "{}",
             json!({ "client": snippet.client, "remedy": remedy, "lines": snippet.lines })
@@ -30,7 +30,7 @@ pub fn print_offered(topic: &Registration) {
 }
 
 pub fn all_offered_lines_have_been_tried(topic: &Registration) {
-    let offered: BTreeSet<_> = offered(topic).into_keys().collect();
+    let offered: BTreeSet<_> = remedy_snippets(topic).into_keys().collect();
     let faults = faults(&offered, &agreement::vectors(topic, "remedies"));
     let advice =
         "Run the topic's recorder/record_remedies.py, or offer an `Instruction::Manual` instead.";
@@ -38,7 +38,7 @@ pub fn all_offered_lines_have_been_tried(topic: &Registration) {
 }
 
 /// Every snippet, with the shortest name of a remedy that has it.
-fn offered(topic: &Registration) -> BTreeMap<Snippet, String> {
+fn remedy_snippets(topic: &Registration) -> BTreeMap<Snippet, String> {
     let planner = topic.faults.expect("the topic declares its faults");
     let mut names: BTreeMap<Snippet, String> = BTreeMap::new();
     for settings in files::read(topic, "tests/remedy_settings.txt")

@@ -119,15 +119,15 @@ pub fn scene(traffic: &Traffic, events: &[Event], longest: Micros, view: &View) 
     }
 
     let diagram = Diagram { traffic, lanes: &lanes, plot, since, at, span, lit: view.lit() };
-    diagram.axis(&mut sketch);
-    diagram.lifelines(&mut sketch, names);
+    diagram.draw_axis(&mut sketch);
+    diagram.draw_lifelines(&mut sketch, names);
     for flight in routine.iter().chain(&others) {
-        diagram.arrow(&mut sketch, flight);
+        diagram.draw_arrow(&mut sketch, flight);
     }
-    diagram.marks(&mut sketch, events);
+    diagram.draw_marks(&mut sketch, events);
     // The latest labels come first, so that they get the room.
     for flight in routine.iter().chain(&others).rev() {
-        diagram.label(&mut sketch, flight);
+        diagram.draw_label(&mut sketch, flight);
     }
     sketch.finish()
 }
@@ -182,7 +182,7 @@ impl Diagram<'_> {
         }
     }
 
-    fn axis(&self, sketch: &mut Sketch) {
+    fn draw_axis(&self, sketch: &mut Sketch) {
         let room = (self.plot.h / (TICK_DISTANCE * sketch.em)).max(2.0) as Micros;
         let steps =
             [1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000].map(|ms| ms * MS);
@@ -202,7 +202,7 @@ impl Diagram<'_> {
         }
     }
 
-    fn lifelines(&self, sketch: &mut Sketch, names: Area) {
+    fn draw_lifelines(&self, sketch: &mut Sketch, names: Area) {
         for &id in self.lanes {
             let column = self.column(id);
             let now = self.point(id, self.at);
@@ -238,7 +238,7 @@ impl Diagram<'_> {
         [start, point(self.at.min(flight.ends()))]
     }
 
-    fn arrow(&self, sketch: &mut Sketch, flight: &Flight) {
+    fn draw_arrow(&self, sketch: &mut Sketch, flight: &Flight) {
         let [start, end] = self.endpoints(flight);
         let (alpha, width) = match self.emphasis(flight) {
             Emphasis::Faint => (50, THIN),
@@ -261,7 +261,7 @@ impl Diagram<'_> {
     }
 
     /// Marks each event on its node's lifeline.
-    fn marks(&self, sketch: &mut Sketch, events: &[Event]) {
+    fn draw_marks(&self, sketch: &mut Sketch, events: &[Event]) {
         let recent = events.iter().rev().take_while(|event| event.at >= self.since);
         for event in recent.filter(|event| event.at <= self.at) {
             let Some(id) = self.lanes.iter().find(|id| event.subject == Some(node(**id))) else {
@@ -280,7 +280,7 @@ impl Diagram<'_> {
         }
     }
 
-    fn label(&self, sketch: &mut Sketch, flight: &Flight) {
+    fn draw_label(&self, sketch: &mut Sketch, flight: &Flight) {
         let emphasis = self.emphasis(flight);
         let nodes = self.traffic.nodes.len();
         if emphasis == Emphasis::Faint || (emphasis == Emphasis::Routine && nodes <= MOST_LETTERED)

@@ -67,7 +67,7 @@ fn is_gap(letter: char) -> bool {
 }
 
 /// Narrows a byte range of `line` to exclude leading and trailing whitespace.
-fn trimmed(line: &str, range: Range<usize>) -> Range<usize> {
+fn trim_range(line: &str, range: Range<usize>) -> Range<usize> {
     let text = line.get(range.clone()).unwrap_or_default();
     let from = range.start + text.len() - text.trim_start_matches(is_gap).len();
     from..(from + text.trim_matches(is_gap).len())
@@ -81,7 +81,8 @@ pub fn after_bullet(line: &str, from: usize) -> usize {
         "☑",
     ];
     // A bullet may be followed by another one, as in `- [x]`.
-    let skip = |length: usize| after_bullet(line, trimmed(line, from + length..line.len()).start);
+    let skip =
+        |length: usize| after_bullet(line, trim_range(line, from + length..line.len()).start);
 
     let rest = line.get(from..).unwrap_or_default();
     let word = rest.split(char::is_whitespace).next().unwrap_or_default();
@@ -179,7 +180,7 @@ fn is_calculation(text: &str, result: &str) -> bool {
 
 /// Finds the name, the calculation and the result in a line.
 pub fn parts(line: &str) -> Parts {
-    let content = trimmed(line, 0..remark_at(line));
+    let content = trim_range(line, 0..remark_at(line));
     let text = line.get(content.clone()).unwrap_or_default();
     if text.is_empty() || crate::notepad::is_rule(text) {
         return Parts { calculation: content.end..content.end, ..Parts::default() };
@@ -258,7 +259,7 @@ fn table_row(text: &str) -> Option<Parts> {
     let separator = ["|", "│", "\t", "  "].into_iter().find(|sign| text.contains(sign))?;
     let mut from = 0;
     let all_cells = text.split(separator).map(|cell| {
-        let range = trimmed(text, from..from + cell.len());
+        let range = trim_range(text, from..from + cell.len());
         from += cell.len() + separator.len();
         range
     });
@@ -309,7 +310,7 @@ fn is_row_name(cell: &str, separator: &str) -> bool {
 /// Narrows a byte range of `line` to exclude Markdown bold or code markers, and a trailing comma or
 /// full stop.
 fn without_markup(line: &str, range: Range<usize>) -> Range<usize> {
-    let range = trimmed(line, range);
+    let range = trim_range(line, range);
     let text = line.get(range.clone()).unwrap_or_default();
     let has_bold = line.contains("**") && line.matches("**").count().is_multiple_of(2);
     let has_code = line.matches('`').count() > 1;
@@ -324,7 +325,7 @@ fn without_markup(line: &str, range: Range<usize>) -> Range<usize> {
     {
         kept = shorter;
     }
-    trimmed(line, from..from + kept.len())
+    trim_range(line, from..from + kept.len())
 }
 
 #[cfg(test)]

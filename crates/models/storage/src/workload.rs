@@ -218,14 +218,14 @@ impl Generator {
         let key = match self.mix.order {
             KeyOrder::Sequence => nth,
             KeyOrder::Descending => keys - 1 - nth,
-            KeyOrder::Random => shuffled(nth, keys, self.shuffle_seed),
+            KeyOrder::Random => permuted_index(nth, keys, self.shuffle_seed),
             KeyOrder::Uuid7 => {
                 // Milliseconds ascend, and the keys within each are shuffled.
                 let per_millisecond = (keys / FEWEST_MILLISECONDS).clamp(2, KEYS_PER_MILLISECOND);
                 let first = nth - nth % per_millisecond;
                 let count = per_millisecond.min(keys - first);
-                let seed = self.shuffle_seed ^ mixed(first.into());
-                first + shuffled(nth - first, count, seed)
+                let seed = self.shuffle_seed ^ mix_bits(first.into());
+                first + permuted_index(nth - first, count, seed)
             }
         };
         key.into()
@@ -238,7 +238,7 @@ impl Generator {
 /// A Feistel network permutes the numbers below the next power of four: it splits a number into two
 /// halves of bits, and in each round swaps them and XORs one with a hash of the other. It is
 /// applied again until the result is below `count` (cycle walking).
-pub fn shuffled(place: u32, count: u32, seed: u64) -> u32 {
+pub fn permuted_index(place: u32, count: u32, seed: u64) -> u32 {
     const ROUNDS: u64 = 6;
     if place >= count {
         return place;
@@ -252,7 +252,7 @@ pub fn shuffled(place: u32, count: u32, seed: u64) -> u32 {
         let mut left = value >> half_bits;
         let mut right = value & mask;
         for round in 0..ROUNDS {
-            let hash = mixed(seed.wrapping_add((round << 32) | right));
+            let hash = mix_bits(seed.wrapping_add((round << 32) | right));
             (left, right) = (right, left ^ (hash & mask));
         }
         value = (left << half_bits) | right;
@@ -263,7 +263,7 @@ pub fn shuffled(place: u32, count: u32, seed: u64) -> u32 {
 }
 
 /// The finaliser of SplitMix64: each bit of the result depends on all bits of the value.
-fn mixed(value: u64) -> u64 {
+fn mix_bits(value: u64) -> u64 {
     let value = (value ^ (value >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
     let value = (value ^ (value >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
     value ^ (value >> 31)

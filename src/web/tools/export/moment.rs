@@ -12,7 +12,7 @@ use web_sys::Blob;
 /// Saves the current frame as a PNG at twice its on-screen size, and returns a status message.
 pub async fn save_moment(page: PageContext, name: String) -> String {
     let Some(sheet) = draw(page, None, Vec::new()) else { return String::new() };
-    let blob = png(&doubled(sheet), browser::theme()).await;
+    let blob = png(&at_double_resolution(sheet), browser::theme()).await;
     download_status(&name, blob.is_some_and(|blob| browser::save_file(&name, &blob)))
 }
 
@@ -38,7 +38,7 @@ pub fn draw(page: PageContext, size: Option<(u32, u32)>, caption: Vec<String>) -
 }
 
 /// The same picture with twice as many pixels in each direction.
-pub fn doubled(sheet: Sheet) -> Sheet {
+pub fn at_double_resolution(sheet: Sheet) -> Sheet {
     Sheet { width: sheet.width * 2, height: sheet.height * 2, scale: sheet.scale * 2.0, ..sheet }
 }
 

@@ -112,7 +112,7 @@ fn save_svg(export: Export) {
 
 fn draw_for_png(export: Export, choices: &Choices) -> Option<Sheet> {
     let sheet = draw_as_chosen(export, choices)?;
-    Some(if choices.is_twice_as_sharp { moment::doubled(sheet) } else { sheet })
+    Some(if choices.is_twice_as_sharp { moment::at_double_resolution(sheet) } else { sheet })
 }
 
 fn copy_png(export: Export) {

@@ -1,7 +1,7 @@
 //! The time ranges of a run or lesson that the user can export as a film.
 
 use super::film::Span;
-use crate::export::film::typed;
+use crate::export::film::parse_time_range;
 use crate::web::state::{PageState, Place};
 use explainer::Step;
 use sim::time;
@@ -44,7 +44,7 @@ pub fn spans(state: &PageState, typed_range: &[String; 2]) -> Vec<(String, Resul
     }
     // Only the typed range can be invalid.
     let mut spans: Vec<_> = spans.into_iter().map(|(label, span)| (label, Ok(span))).collect();
-    let range = typed(&typed_range[0], &typed_range[1], end, pace);
+    let range = parse_time_range(&typed_range[0], &typed_range[1], end, pace);
     spans.push(("From … to …".to_string(), range.map(|(from, to)| Span::Run(from, to))));
     spans
 }

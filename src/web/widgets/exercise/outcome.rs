@@ -28,7 +28,7 @@ pub fn Outcome(
     playing: State<Option<Answer>>,
 ) -> impl IntoView {
     let question = answering.question();
-    let candidate = Memo::new(move |_| played(&question.variant, playing.get()).clone());
+    let candidate = Memo::new(move |_| candidate_to_play(&question.variant, playing.get()).clone());
     view! {
         <div class="contents">
             <Remount on=candidate let:candidate>
@@ -48,7 +48,7 @@ fn CandidateRun(
     let variant = &question.variant;
     let given = answering.given.get_untracked();
     let (subject, result) = headline(variant, &candidate, given);
-    let other_answer = [variant.right.answer, played(variant, given).answer]
+    let other_answer = [variant.right.answer, candidate_to_play(variant, given).answer]
         .into_iter()
         .find(|answer| *answer != candidate.answer);
     let switch = |answer| {
@@ -75,7 +75,7 @@ fn CandidateRun(
 }
 
 /// The candidate whose run is shown for an answer: its own if that can be run, or the right one.
-fn played(variant: &Variant, answer: Option<Answer>) -> &Candidate {
+fn candidate_to_play(variant: &Variant, answer: Option<Answer>) -> &Candidate {
     match answer.and_then(|answer| variant.candidate(answer)) {
         Some(candidate) if variant.runs_the_answer() => candidate,
         _ => &variant.right,

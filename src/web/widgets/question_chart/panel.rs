@@ -126,7 +126,7 @@ pub fn Panel(
     drag_dot(body, plan, dot);
     view! {
         <h2>
-            <Remount on=heading children=emphasised />
+            <Remount on=heading children=with_bold_spans />
         </h2>
         <div
             class="chart-body"
@@ -188,7 +188,7 @@ fn heading_of(chart: Option<&Chart>) -> String {
 }
 
 /// Shows what is between `**` in bold.
-fn emphasised(text: String) -> impl IntoView {
+fn with_bold_spans(text: String) -> impl IntoView {
     let piece = |(text, is_bold): (&str, bool)| {
         let text = text.to_string();
         if is_bold { view! { <b>{text}</b> }.into_any() } else { text.into_any() }

@@ -123,12 +123,12 @@ fn FormControl(control: Control) -> impl IntoView {
 
 #[component]
 fn Paragraph(words: Words, #[prop(optional)] role: Option<&'static str>) -> impl IntoView {
-    let (class, content) = styled(words);
+    let (class, content) = class_and_content(words);
     view! { <p class=class role=role>{content}</p> }
 }
 
 /// The class and the content of an element with these words.
-fn styled(Words { text, text_style }: Words) -> (&'static str, impl IntoView) {
+fn class_and_content(Words { text, text_style }: Words) -> (&'static str, impl IntoView) {
     let (class, sign) = match text_style {
         TextStyle::Plain => ("", ""),
         TextStyle::Soft => ("soft", ""),
@@ -242,7 +242,7 @@ fn Table(head: Vec<String>, rows: Vec<Vec<Cell>>) -> impl IntoView {
     };
     let cell = |cell| match cell {
         Cell::Words(words) => {
-            let (class, content) = styled(words);
+            let (class, content) = class_and_content(words);
             view! { <td class=class>{content}</td> }.into_any()
         }
         Cell::Button(button) => view! { <td><FormButton button /></td> }.into_any(),

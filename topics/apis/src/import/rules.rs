@@ -36,7 +36,7 @@ pub const RULES: &[Rule<Token>] = &[
     for_microsoft,
     wrong_time,
     wrong_type,
-    misnamed,
+    misnamed_claims,
     verifiers_error,
     signature,
     padding,
@@ -49,7 +49,7 @@ pub const RULES: &[Rule<Token>] = &[
 
 /// Quotes a value as JSON, so that a line break in it cannot pose as a line of the answer. A nested
 /// token is a credential too, and is hidden.
-fn quoted(value: &Value) -> String {
+fn quote_value(value: &Value) -> String {
     let text = value.to_string();
     if tokens(&text).is_empty() {
         shortened(&text, MAX_VALUE_LENGTH)
@@ -75,9 +75,9 @@ fn describe_claim(token: &Token, name: &str) -> String {
     } else if is_secret {
         "not shown".into()
     } else {
-        token.claim(name).map_or("missing".into(), quoted)
+        token.claim(name).map_or("missing".into(), quote_value)
     };
-    format!("{} is {value}", quoted(&name.into()).trim_matches('"'))
+    format!("{} is {value}", quote_value(&name.into()).trim_matches('"'))
 }
 
 fn unreadable(token: &Token) -> Option<Finding> {
@@ -136,7 +136,7 @@ fn wrong_type(token: &Token) -> Option<Finding> {
     ))
 }
 
-fn misnamed(token: &Token) -> Option<Finding> {
+fn misnamed_claims(token: &Token) -> Option<Finding> {
     let used = LONG_NAMES
         .into_iter()
         .filter(|(long, short)| token.claim(long).is_some() && token.claim(short).is_none());
@@ -177,7 +177,7 @@ fn verifiers_error(token: &Token) -> Option<Finding> {
     }
 
     let fact = match token.header.get(name) {
-        Some(value) => format!("{name} is {}", quoted(value)),
+        Some(value) => format!("{name} is {}", quote_value(value)),
         None => describe_claim(token, name),
     };
     let finding = Finding::risk(cause).because(format!("In this token, {fact}.")).advice_in(advice);
@@ -281,8 +281,10 @@ fn duration(seconds: i64) -> String {
 /// Names the signing algorithm, and the key that a verifier needs for it.
 fn algorithm(token: &Token) -> Option<Finding> {
     let name = token.header.get("alg")?;
-    let id =
-        token.header.get("kid").map_or(String::new(), |id| format!(" with the id {}", quoted(id)));
+    let id = token
+        .header
+        .get("kid")
+        .map_or(String::new(), |id| format!(" with the id {}", quote_value(id)));
     let key = match name.as_str().and_then(|name| name.get(..2)) {
         Some("HS") => format!("A verifier needs the very bytes of the signer’s secret{id}."),
         Some("RS" | "PS" | "ES" | "Ed") if !token.header.contains_key("enc") => {
@@ -291,7 +293,7 @@ fn algorithm(token: &Token) -> Option<Finding> {
         _ => String::new(),
     };
     Some(
-        Finding::note(format!("The algorithm is {}.", quoted(name)))
+        Finding::note(format!("The algorithm is {}.", quote_value(name)))
             .because(key)
             .on(token.cells("alg")),
     )

@@ -225,7 +225,7 @@ pub fn tokens(text: &str) -> Vec<String> {
     if !STARTS.iter().any(|start| text.contains(start)) {
         return found;
     }
-    let text = unwrapped(text).replace("%3D", "=").replace("%2E", ".");
+    let text = join_wrapped_lines(text).replace("%3D", "=").replace("%2E", ".");
     for token in text.split(|character| !is_token_character(character)).filter_map(token_in) {
         if !found.contains(&token) {
             found.push(token);
@@ -262,7 +262,7 @@ fn without_joiners(line: &str) -> &str {
 
 /// Joins the lines of a token that a terminal, a mail or code has wrapped, up to the start of its
 /// signature.
-fn unwrapped(text: &str) -> String {
+fn join_wrapped_lines(text: &str) -> String {
     let mut joined = String::new();
     // The dots so far, while a token goes on in the next line.
     let mut open_dots: Option<usize> = None;

@@ -4,7 +4,7 @@
 mod fields;
 mod reading;
 
-use crate::model::{Query, normalised};
+use crate::model::{Query, normalise};
 use crate::service::MAX_TEXT_LENGTH;
 use crate::settings::{MOST_QUERIES, Setting};
 use explainer::own_data::{Import, InputMode, OwnData};
@@ -89,7 +89,7 @@ fn from_link(text: &str) -> Result<Vec<Query>, String> {
 }
 
 /// The count and the text in a line such as those of `uniq -c`.
-fn counted(line: &str) -> Option<(u64, &str)> {
+fn split_count_and_text(line: &str) -> Option<(u64, &str)> {
     let (count, text) = line.trim().split_once(' ')?;
     Some((count.parse().ok()?, text))
 }
@@ -104,7 +104,7 @@ struct Tally {
 
 impl Tally {
     fn add(&mut self, text: &str, count: u64) -> Result<(), String> {
-        let text = normalised(text.trim());
+        let text = normalise(text.trim());
         if text.is_empty() {
             return Err("the query is missing".into());
         }
@@ -130,7 +130,8 @@ impl Tally {
     }
 
     fn add_counted(&mut self, line: &str) -> Result<(), String> {
-        let (count, text) = counted(line).ok_or("write a count, a space and the query")?;
+        let (count, text) =
+            split_count_and_text(line).ok_or("write a count, a space and the query")?;
         self.add(text, count)
     }
 

@@ -5,7 +5,7 @@
 //! so that the page can highlight them.
 
 use super::fields::{self, is_header, is_title};
-use super::{Tally, counted};
+use super::{Tally, split_count_and_text};
 use crate::service::MAX_TEXT_LENGTH;
 use crate::settings::MOST_QUERIES;
 use explainer::own_data::{Finding, Fit, Imported, Line, Reading, Rows, Span, Text};
@@ -136,8 +136,9 @@ struct Searches {
 /// The shape of a list that has counts but is no table.
 fn counted_list(lines: &[&str]) -> Option<Shape> {
     let rows = || lines.iter().copied().filter(|line| !records::is_margin(line.trim()));
-    let starts_with_count =
-        |line: &str| counted(line).is_some() && !line.contains('\t') && !line.contains(" | ");
+    let starts_with_count = |line: &str| {
+        split_count_and_text(line).is_some() && !line.contains('\t') && !line.contains(" | ")
+    };
     let ends_with_count =
         |line: &str| counted_at_end(line).is_some() && Part::Time(0).find(line).is_none();
 
@@ -311,7 +312,7 @@ impl Rows for Searches {
                 return pairs.add(bare_key(text), tally);
             }
             Shape::CountThenQuery => {
-                vec![counted(text).ok_or("write a count, a space and the query")?]
+                vec![split_count_and_text(text).ok_or("write a count, a space and the query")?]
             }
             Shape::QueryThenCount => {
                 vec![counted_at_end(text).ok_or("write the query, a space and its count")?]

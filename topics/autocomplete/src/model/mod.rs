@@ -33,7 +33,7 @@ pub struct Query {
 
 /// A text as the trie stores it: in lower case, with single spaces. A space at the end stays,
 /// because it ends a word.
-pub fn normalised(text: &str) -> String {
+pub fn normalise(text: &str) -> String {
     let mut result = String::new();
     for letter in text.chars() {
         if !letter.is_whitespace() {

@@ -4,7 +4,7 @@
 //! It is a bar chart below the trie, with a column for each day. Under a bar are the day's number
 //! and a tick (suggested) or a cross (missed). A blue line between two days is a rebuild.
 
-use super::{TREND, quoted};
+use super::{TREND, short_quote};
 use crate::service::{LAST_DAY, Log};
 use draw::scene::Token;
 use explainer::words::number;
@@ -18,7 +18,7 @@ const WEEK: usize = 7;
 
 /// Draws the chart, and returns the sentence that explains it.
 pub fn draw(sketch: &mut Sketch, area: Area, log: &Log) -> Text {
-    let trend = quoted(&log.trend);
+    let trend = short_quote(&log.trend);
     let head = Track::fixed(sketch.em + 2.0 * sketch.space.small);
     let [head, body] = area.rows(0.0, [head, Track::rest()]);
     let keys = keys(log);

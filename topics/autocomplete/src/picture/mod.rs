@@ -119,7 +119,7 @@ fn draw_box(sketch: &mut Sketch, service: &Service) -> Area {
 }
 
 /// The reader's text, short enough for a sentence.
-fn quoted(text: &str) -> String {
+fn short_quote(text: &str) -> String {
     const MOST_LETTERS: usize = 12;
     format!("“{}”", shortened(text, MOST_LETTERS))
 }

@@ -3,7 +3,7 @@
 //! From top to bottom: the keys that were pressed, their debounce timers, the browser's line and
 //! the server's line. A request is an arrow down, and its response an arrow back up.
 
-use super::{Note, quoted};
+use super::{Note, short_quote};
 use crate::model::{Arrival, Request};
 use crate::service::{Network, Service};
 use draw::motion::between;
@@ -70,7 +70,7 @@ fn note(service: &Service, network: &Network, scale: TimeScale, em: f32) -> Note
         _ => return (Text::note("Requests go down, responses come up."), None),
     };
 
-    let text = quoted(&last.text);
+    let text = short_quote(&last.text);
     let (sentence, above) = match last.arrival {
         Some(Arrival::Overwrote) => (format!("The stale response for {text} takes over."), 0.0),
         Some(Arrival::Dropped) => {

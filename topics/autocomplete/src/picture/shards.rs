@@ -5,7 +5,7 @@
 //! Ribbons lead down to a row of shards. Under each shard's name is its "tank": a box that lists
 //! its queries or, after a replay of all searches, fills up with its share of the keystrokes.
 
-use super::{SUGGESTED, quoted};
+use super::{SUGGESTED, short_quote};
 use crate::model::{Contents, Trie};
 use crate::service::{Detail, Initial, Service, Sharding};
 use crate::subjects;
@@ -242,7 +242,7 @@ fn draw_rows<'a>(
 fn note(service: &Service, sharding: &Sharding, asked: usize) -> Text {
     let is_by_prefix = sharding.shards.is_by_prefix();
     if asked > 0 {
-        let prefix = quoted(&service.prefix());
+        let prefix = short_quote(&service.prefix());
         if is_by_prefix {
             return Text::note(&format!("One shard answers for {prefix}."));
         }

@@ -7,7 +7,7 @@
 
 use super::search_box::label_ends;
 use super::trie_layout::{Placed, chosen_queries, place};
-use super::{LIST, Note, SEARCHED, SUGGESTED, TREND, WALKED, quoted};
+use super::{LIST, Note, SEARCHED, SUGGESTED, TREND, WALKED, short_quote};
 use crate::model::ROOT;
 use crate::service::{Service, Stage};
 use crate::subjects;
@@ -176,7 +176,7 @@ fn pointing_note(service: &Service, lattice: &Lattice, placed: &[Placed], visits
     let Some(node) = only_match else { return (note(service, visits), None) };
     let label = service.trie.label(node.id);
     let text = if label.chars().count() > 1 {
-        Text::note(&format!("One node holds all of {}.", quoted(label)))
+        Text::note(&format!("One node holds all of {}.", short_quote(label)))
     } else {
         note(service, visits)
     };
@@ -185,7 +185,7 @@ fn pointing_note(service: &Service, lattice: &Lattice, placed: &[Placed], visits
 
 fn note_on_fork(service: &Service, node: u32) -> Text {
     let trie = &service.trie;
-    let prefix = quoted(trie.prefix(node));
+    let prefix = short_quote(trie.prefix(node));
     if !trie.design.has_lists {
         return Text::note(&format!(
             "{} queries share the path {prefix}.",
@@ -411,7 +411,7 @@ fn query_colour(service: &Service, query: u32) -> Option<Token> {
 }
 
 fn note(service: &Service, visits: &Visits) -> Text {
-    let prefix = quoted(&service.prefix());
+    let prefix = short_quote(&service.prefix());
     if service.prefix().is_empty() {
         return Text::note("Queries that begin alike share a path from the root.")
             .or("Queries that begin alike share a path.");

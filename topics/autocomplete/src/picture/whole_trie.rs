@@ -2,7 +2,7 @@
 //! the queries.
 
 use super::trie::{Visits, draw_list};
-use super::{Note, SEARCHED, SUGGESTED, WALKED, quoted};
+use super::{Note, SEARCHED, SUGGESTED, WALKED, short_quote};
 use crate::model::ROOT;
 use crate::service::Service;
 use draw::scene::Token;
@@ -76,7 +76,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: &Moment<Service>) -> Note {
     sketch.line(at(ROOT), at(node), Style::line(WALKED, THICK));
     sketch.rect(disc, radius, look.style());
     sketch.label(Text::name(trie.label(node)).ink(look.text()), Place::at(at(node)));
-    let prefix = quoted(trie.prefix(node));
+    let prefix = short_quote(trie.prefix(node));
     if !trie.design.has_lists {
         let nodes = count(visits.searched.len(), "node");
         return (Text::note(&format!("It searches {nodes} below {prefix}.")), Some(rim(4)));

@@ -14,7 +14,7 @@ pub use sharding::{Initial, Sharding};
 pub use trend::{Day, LAST_DAY, Log};
 
 use crate::import;
-use crate::model::{Lookup, Suggestion, Trie, normalised};
+use crate::model::{Lookup, Suggestion, Trie, normalise};
 use crate::settings::{Action, Settings, Show};
 use sim::{Micros, SECOND};
 use std::hash::{Hash, Hasher};
@@ -210,6 +210,6 @@ impl Simulation for Service {
 impl Service {
     /// The text that is looked up.
     pub fn prefix(&self) -> String {
-        normalised(&self.text)
+        normalise(&self.text)
     }
 }

@@ -103,8 +103,8 @@ fn draw_trees(sketch: &mut Sketch, store: &Store, moment: &Moment<Database>, vie
             let [left, right] = second.columns(sketch.space.large, [Track::rest(); 2]);
             let slots = store.main.tree.leaf_count().max(other.tree.leaf_count());
             sketch.hit_area(right, subjects::RIVAL, other_name);
-            strip::summary(sketch, left, &store.main, name, slots);
-            strip::summary(sketch, right, other, other_name, slots);
+            strip::draw_summary(sketch, left, &store.main, name, slots);
+            strip::draw_summary(sketch, right, other, other_name, slots);
         }
         Some(Rival::Tree(other)) => {
             sketch.hit_area(second, subjects::RIVAL, other_name);

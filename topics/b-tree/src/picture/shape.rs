@@ -73,7 +73,7 @@ impl Bands {
         const CONE: Ink = Ink::with_alpha(Token::Soft, 20);
         for (depth, (pair, pages)) in self.levels.windows(2).zip(widths).enumerate() {
             let [band, below] = *pair else { continue };
-            cone(sketch, band, below, CONE);
+            draw_cone(sketch, band, below, CONE);
             let text = match depth {
                 0 => Text::soft("root"),
                 _ => Text::soft(&count(*pages as usize, "page")).or(&number(*pages as usize)),
@@ -112,7 +112,7 @@ impl Bands {
 }
 
 /// The pale cone from a page, or a whole level, to the pages below it.
-fn cone(sketch: &mut Sketch, from: Area, to: Area, ink: Ink) {
+fn draw_cone(sketch: &mut Sketch, from: Area, to: Area, ink: Ink) {
     let corners = [from.bottom_left(), from.bottom_right(), to.top_right(), to.top_left()];
     sketch.path(&Path::through(corners).close(), Style::filled(ink));
 }
@@ -132,7 +132,7 @@ fn draw_tree(
     for (band, pages) in bands.levels.iter().zip(&levels) {
         let rows =
             if has_workload { (band.h / (strip::TILE_HEIGHT * sketch.em)) as usize } else { 1 };
-        feet = strip::level(sketch, *band, tree, pages, rows, shows_cache);
+        feet = strip::draw_level(sketch, *band, tree, pages, rows, shows_cache);
     }
 
     let recent_keys = if has_workload { &tree.recent[..] } else { &[] };
@@ -260,7 +260,7 @@ fn draw_way(
         if let Some(below) =
             children.first().zip(children.last()).and_then(|(first, last)| span(*first, *last))
         {
-            cone(sketch, area, below, tint(READ));
+            draw_cone(sketch, area, below, tint(READ));
         }
 
         if let Some(from) = previous.replace(area.bottom_middle()) {

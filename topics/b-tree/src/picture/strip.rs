@@ -29,7 +29,7 @@ pub fn column_of(em: f32, band: Area, place: usize, pages: usize) -> Area {
 /// Draws pages of one level in up to `rows` rows, each filled as far as it is full.
 /// Returns the foot of the last page in the lowest row that is only on the disk, and of the last
 /// that is cached.
-pub fn level(
+pub fn draw_level(
     sketch: &mut Sketch,
     area: Area,
     tree: &CachedTree,
@@ -97,7 +97,7 @@ pub fn mark(sketch: &mut Sketch, at: Point) {
 
 /// A small tree's leaves under its name, with the rows of the latest operations. There is room for
 /// `slots` leaves.
-pub fn summary(sketch: &mut Sketch, area: Area, tree: &CachedTree, name: &str, slots: usize) {
+pub fn draw_summary(sketch: &mut Sketch, area: Area, tree: &CachedTree, name: &str, slots: usize) {
     const ROW_SHARE: f32 = 0.72;
     let em = sketch.em;
     let leaves = tree.tree.leaves();

@@ -81,12 +81,12 @@ impl Pairs {
         if count.is_empty() {
             return None;
         }
-        Some((unquoted(key.trim()), count))
+        Some((strip_quotes(key.trim()), count))
     }
 }
 
 /// Strips the quotes from `'tea'`, `u'tea'` or `"tea"`. Python's `None` becomes the empty key.
-fn unquoted(key: &str) -> &str {
+fn strip_quotes(key: &str) -> &str {
     let within =
         |quote| key.strip_prefix('u').unwrap_or(key).strip_prefix(quote)?.strip_suffix(quote);
     within('\'').or(within('"')).unwrap_or(if key == "None" { "" } else { key })

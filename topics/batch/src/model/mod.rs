@@ -106,7 +106,7 @@ impl Plan {
             let combines = operation == Operation::CombinedCount;
             let mapped = splits
                 .iter()
-                .flat_map(|split| if combines { combined(split) } else { split.clone() });
+                .flat_map(|split| if combines { sum_by_key(split) } else { split.clone() });
             for record in table.iter().copied().chain(mapped) {
                 partitions[reducer_of(&record.salted_key(file), query.reducers)].push(record);
             }
@@ -120,7 +120,7 @@ impl Plan {
                 .copied()
                 .filter(|record| record.salt.is_some())
                 .collect();
-            merges.push(combined(&salted));
+            merges.push(sum_by_key(&salted));
         }
         Plan { operation, table, splits, partitions, merges }
     }
@@ -186,7 +186,7 @@ fn table(rows: usize, salts: usize) -> Vec<Record> {
 }
 
 /// One record for each salted key, with the sum of its counts. Combiners and reducers both do this.
-pub fn combined(records: &[Record]) -> Vec<Record> {
+pub fn sum_by_key(records: &[Record]) -> Vec<Record> {
     let mut sums = BTreeMap::new();
     for record in records {
         let sum = sums.entry((record.key, record.salt)).or_insert(Record { count: 0, ..*record });

@@ -102,7 +102,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: Moment) -> Option<Point> {
 
     if !run.plan.partitions.is_empty() {
         let boxes = reducer_boxes(sketch, reducers, moment);
-        ribbons::shuffle(sketch, &sources, &boxes, moment);
+        ribbons::draw_shuffle(sketch, &sources, &boxes, moment);
         for (task, area) in run.plan.tasks(Stage::Reduce).zip(boxes) {
             draw_reducer(sketch, area, task, moment);
             let beside = Area::between(
@@ -116,7 +116,13 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: Moment) -> Option<Point> {
         }
     } else if job == Job::Broadcast {
         let table = reducers.right_part(TABLE_SHARE * reducers.w).flattened_to(body.h / 2.0);
-        ribbons::broadcast(sketch, &sources, transfer.left_part(0.8 * transfer.w), table, moment);
+        ribbons::draw_broadcast(
+            sketch,
+            &sources,
+            transfer.left_part(0.8 * transfer.w),
+            table,
+            moment,
+        );
     } else {
         for source in &sources {
             if let Some(attempt) = source.attempt.filter(|attempt| !attempt.has_failed(moment.at)) {

@@ -20,7 +20,7 @@ const PLANNED_ALPHA: u8 = 45;
 const USED_ALPHA: u8 = 115;
 
 /// Draws a ribbon whose upper edge runs from `from` to `to`, and returns its middle line.
-fn ribbon(sketch: &mut Sketch, from: Point, to: Point, width: f32, ink: Ink) -> Path {
+fn draw_ribbon(sketch: &mut Sketch, from: Point, to: Point, width: f32, ink: Ink) -> Path {
     let outline =
         Path::at(from).sweep_to(to).line_to(to.down(width)).sweep_to(from.down(width)).close();
     sketch.path(&outline, Style::filled(ink));
@@ -79,7 +79,7 @@ fn has_output(source: &Source, sources: &[Source], at: Micros) -> bool {
 }
 
 /// Draws the ribbons from each finished source to the reducers, one for each colour of record.
-pub fn shuffle(sketch: &mut Sketch, sources: &[Source], reducers: &[Area], moment: Moment) {
+pub fn draw_shuffle(sketch: &mut Sketch, sources: &[Source], reducers: &[Area], moment: Moment) {
     let Moment { run, at, .. } = moment;
     let strand = strand_width(sketch.em, sources, reducers, run);
     let colour = |record: &Record| {
@@ -118,7 +118,7 @@ pub fn shuffle(sketch: &mut Sketch, sources: &[Source], reducers: &[Area], momen
                 } else {
                     alpha
                 };
-                let route = ribbon(sketch, from, to, width, Ink::with_alpha(token, alpha));
+                let route = draw_ribbon(sketch, from, to, width, Ink::with_alpha(token, alpha));
                 from = from.down(width);
                 to = to.down(width);
                 travellers.extend(bundle.into_iter().filter_map(|(nth, record)| {
@@ -131,7 +131,7 @@ pub fn shuffle(sketch: &mut Sketch, sources: &[Source], reducers: &[Area], momen
 }
 
 /// The table, and its copy beside each map task.
-pub fn broadcast(
+pub fn draw_broadcast(
     sketch: &mut Sketch,
     sources: &[Source],
     copies: Area,
@@ -156,7 +156,7 @@ pub fn broadcast(
         if fetches_table {
             let from =
                 table.left_middle().down(width * (index as f32 - sources.len() as f32 / 2.0));
-            let route = ribbon(
+            let route = draw_ribbon(
                 sketch,
                 from,
                 copy.right_middle().up(width / 2.0),

@@ -7,7 +7,7 @@ mod attempt;
 mod coordinator;
 pub mod story;
 
-use crate::model::{File, Plan, Record, Stage, Task, combined};
+use crate::model::{File, Plan, Record, Stage, Task, sum_by_key};
 use crate::settings::{Job, Output, Settings};
 pub use attempt::{Attempt, FETCH_TIME, PROCESS_TIME, Reason, SLOWDOWN, State};
 use sim::Micros;
@@ -175,7 +175,7 @@ impl Run {
         let attempts = self.attempts.iter().filter(|attempt| attempt.task == task);
         let published: Vec<_> =
             attempts.flat_map(|attempt| self.published_by(attempt, at)).copied().collect();
-        combined(&published)
+        sum_by_key(&published)
     }
 
     /// How many of the file's records the results contain.

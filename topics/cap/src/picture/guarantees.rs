@@ -17,7 +17,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, area: Area) {
     let columns = area.columns(0.0, [Track::share(0.8), Track::rest(), Track::rest()]);
     let cells = columns.into_iter().flat_map(|column| column.grid(1, 2, 0.0).cells());
     for (guarantee, cell) in Guarantee::ALL.into_iter().zip(cells) {
-        let (verdict, text) = judged(world, guarantee);
+        let (verdict, text) = verdict_and_label(world, guarantee);
         let (sign, words) = cell.split_left(LINE_HEIGHT * sketch.em);
         if verdict == Verdict::Undecided {
             sketch.circle(sign.middle(), MARK_ARM * sketch.em, Style::line(Token::Soft, THIN));
@@ -32,7 +32,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, area: Area) {
 }
 
 /// The verdict on a guarantee, and its name.
-fn judged(world: &World, guarantee: Guarantee) -> (Verdict, Text) {
+fn verdict_and_label(world: &World, guarantee: Guarantee) -> (Verdict, Text) {
     let (verdict, remark) = match verdict(world, guarantee) {
         Verdict::Holds if !is_tested(world, guarantee) => (Verdict::Undecided, ": untested"),
         Verdict::Holds if guarantee == Guarantee::Eventual && !replicas::agree(world) => {
@@ -107,9 +107,15 @@ fn draw_sign(sketch: &mut Sketch, area: Area, verdict: Verdict) {
 
 /// Shows at the right of the heading whether the run has been available so far, and perhaps
 /// linearizable.
-pub fn draw_choice(sketch: &mut Sketch, world: &World, mut heading: Area, with_consistency: bool) {
-    let consistency = with_consistency
-        .then(|| (Guarantee::Linearizable.name(), judged(world, Guarantee::Linearizable).0));
+pub fn draw_heading_badges(
+    sketch: &mut Sketch,
+    world: &World,
+    mut heading: Area,
+    with_consistency: bool,
+) {
+    let consistency = with_consistency.then(|| {
+        (Guarantee::Linearizable.name(), verdict_and_label(world, Guarantee::Linearizable).0)
+    });
     for (name, verdict) in
         consistency.into_iter().chain([(Invariant::Available.key(), availability(world))])
     {

@@ -168,7 +168,12 @@ fn draw_clients(
             Text::name(name).or(&subjects::short_name(name)),
             Place::left_in(layout.heading.left_part(0.4 * layout.heading.w)),
         );
-        guarantees::draw_choice(sketch, world, layout.heading, layout.guarantees.is_empty());
+        guarantees::draw_heading_badges(
+            sketch,
+            world,
+            layout.heading,
+            layout.guarantees.is_empty(),
+        );
     }
 
     if !layout.guarantees.is_empty() {
@@ -212,7 +217,7 @@ fn action_note(world: &World) -> Option<(Text, Option<&Call>)> {
     let with =
         |more: String| Text::note(&format!("{sentence}, {more}.")).or(&format!("{sentence}."));
     let text = match (call.ended(), call.latency()) {
-        (None, _) => with(format!("and waits for {}", subjects::awaited(world, call))),
+        (None, _) => with(format!("and waits for {}", subjects::awaited_party(world, call))),
         (Some(at), _) if !world.is_news(at) => return None,
         (_, Some(wait @ 1..)) if world.record.verdicts.broken_by(call).is_none() => {
             with(format!("after {}", milliseconds(wait)))
@@ -227,7 +232,7 @@ fn action_note(world: &World) -> Option<(Text, Option<&Call>)> {
 fn outcome(world: &World, call: &Call) -> Text {
     let number = call.client + 1;
     let sentence = subjects::sentence(world, call);
-    let awaited = subjects::awaited(world, call);
+    let awaited = subjects::awaited_party(world, call);
     let broken = if call.is_write() { None } else { world.record.verdicts.broken_by(call) };
     let Some(wait) = call.latency() else {
         return Text::note(&format!("Client {number} waits in vain for {awaited}."));

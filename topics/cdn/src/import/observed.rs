@@ -143,7 +143,7 @@ fn judge_copy(exchange: &Exchange) -> Option<Finding> {
         return Some(finding.check(ASK_ORIGIN).lesson("cdn/private.1"));
     }
 
-    let reason = if is_overdue && targeted::unjudged(exchange).is_some() {
+    let reason = if is_overdue && targeted::unjudged_header(exchange).is_some() {
         "It has a header of its own."
     } else if exchange.is_excerpt()
         || lacks_date(exchange, &shared)

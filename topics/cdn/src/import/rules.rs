@@ -342,7 +342,7 @@ fn assumptions(Responses { last, .. }: &Responses) -> Option<Finding> {
     }
 
     let mut sentences = Vec::new();
-    if let Some(header) = targeted::unjudged(last) {
+    if let Some(header) = targeted::unjudged_header(last) {
         sentences.push(format!("A CDN may also obey “{header}”, which is not judged."));
     }
     if Policy::of(last).is_some() {

@@ -79,7 +79,7 @@ pub fn cdn_terms(exchange: &Exchange) -> Terms {
 }
 
 /// A header for CDNs that `Policy::of` has not chosen, for quoting.
-pub fn unjudged(exchange: &Exchange) -> Option<String> {
+pub fn unjudged_header(exchange: &Exchange) -> Option<String> {
     let judged = Policy::of(exchange).map(|policy| policy.name);
     let (name, value) = exchange
         .response

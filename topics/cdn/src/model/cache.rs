@@ -134,7 +134,7 @@ impl<T: PartialEq> Cache<T> {
         let Fetch { request, stale, is_background, waiting, .. } = self.fetches.remove(index);
         let response = match (outcome, stale) {
             (Some(update), Some(stale)) if update.status == NOT_MODIFIED => {
-                let response = freshened(&stale.response, &update);
+                let response = freshen_response(&stale.response, &update);
                 let terms = match self.rules {
                     Rules::Nginx => nginx::judge_renewal(&response, now),
                     rules => judge(rules, &request, &response, now),
@@ -310,7 +310,7 @@ enum Usability {
 }
 
 /// A stored response with the headers of the `304 Not Modified` that has confirmed it.
-fn freshened(stored: &Response, update: &Response) -> Response {
+fn freshen_response(stored: &Response, update: &Response) -> Response {
     let mut response = Response::new(stored.status, stored.body);
     let kept =
         stored.headers.iter().filter(|(name, _)| *name != "age" && !update.headers.has(name));

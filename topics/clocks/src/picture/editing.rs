@@ -54,7 +54,7 @@ fn grip(world: &World, layout: &Layout, point: Point) -> Option<Grip> {
 }
 
 /// The action that a click or a drag means, or why it is impossible.
-fn intended(
+fn intended_action(
     world: &World,
     layout: &Layout,
     Drag { from, to }: Drag,
@@ -94,7 +94,7 @@ fn intended(
 
 /// The world as it would be if the drag ended here.
 pub(super) fn preview(world: &World, at: Micros, layout: &Layout, drag: Drag) -> Option<World> {
-    let action = intended(world, layout, drag).ok()?;
+    let action = intended_action(world, layout, drag).ok()?;
     let mut edited = world.clone();
     edited.act(at, &action).ok().map(|()| edited)
 }
@@ -121,7 +121,7 @@ impl Strokes<World> for Editing {
         from: (f32, f32),
         to: (f32, f32),
     ) -> Result<Drawn<Action>, &'static str> {
-        intended(world, &Layout::new(world, view), Drag { from, to }).map(Drawn::Act)
+        intended_action(world, &Layout::new(world, view), Drag { from, to }).map(Drawn::Act)
     }
 
     fn hint(&self, _settings: &Settings) -> &'static str {

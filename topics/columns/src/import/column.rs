@@ -1,6 +1,6 @@
 //! Gives a pasted column the type that all its cells have.
 
-use crate::model::table::{Cell, Column, Kind, scaled};
+use crate::model::table::{Cell, Column, Kind, parse_scaled_decimal};
 use parsers::records::{Field, Notation, Part, Picker, Place, Sample, Timeline};
 
 const MOST_DECIMALS: usize = 18;
@@ -98,7 +98,7 @@ impl RawColumn {
 
         let decimals = self.filled().filter_map(|text| Some(text.split_once('.')?.1.len())).max();
         let decimals = decimals.unwrap_or(0).min(MOST_DECIMALS) as u32;
-        let exact = self.read_with(|text| scaled(text, decimals).map(Cell::Number));
+        let exact = self.read_with(|text| parse_scaled_decimal(text, decimals).map(Cell::Number));
         if let Some(column) = exact
             && self.notation == Notation::DecimalPoint
         {

@@ -32,7 +32,7 @@ fn mean_groups_read(column: &Column, groups: usize) -> String {
     quantity(covered as f64 / column.values.len() as f64)
 }
 
-fn quoted(column: &Column) -> String {
+fn quoted_name(column: &Column) -> String {
     format!("“{}”", brief(&column.name))
 }
 
@@ -64,13 +64,13 @@ fn largest_columns(File { store, .. }: &File) -> Option<Finding> {
     let sizes = columns.iter().rev().take(MOST_NAMED).map(|(size, column)| {
         format!(
             "{} takes {} for {}",
-            quoted(column),
+            quoted_name(column),
             bytes(*size),
             count(column.values.len(), "different value")
         )
     });
     Some(
-        Finding::note(format!("The largest column is {}.", quoted(columns.last()?.1)))
+        Finding::note(format!("The largest column is {}.", quoted_name(columns.last()?.1)))
             .because(listed(&sizes.into_iter().collect::<Vec<_>>()) + "."),
     )
 }
@@ -81,7 +81,7 @@ fn skipping(File { store, filter, groups, .. }: &File) -> Option<Finding> {
         .map(|column| mean_groups_read(column, *groups));
     let head = format!(
         "On average, a query for one value of {} reads {now} of the row groups.",
-        quoted(column)
+        quoted_name(column)
     );
     Some(
         Finding::note(head)
@@ -103,7 +103,7 @@ fn types(file: &File) -> Option<Finding> {
     let mut sentences = Vec::new();
     let mut name_columns = |what: &str, applies: &dyn Fn(&Column) -> bool| {
         let names: Vec<_> =
-            table.columns.iter().filter(|column| applies(column)).map(quoted).collect();
+            table.columns.iter().filter(|column| applies(column)).map(quoted_name).collect();
         if !names.is_empty() {
             sentences.push(format!("{what}: {}.", listed(&names)));
         }

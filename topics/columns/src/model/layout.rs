@@ -21,7 +21,13 @@ pub struct Stored {
     pub is_read: bool,
 }
 
-fn stored(table: &Table, query: &Query, row: usize, column: usize, is_scanned: bool) -> Stored {
+fn stored_cell(
+    table: &Table,
+    query: &Query,
+    row: usize,
+    column: usize,
+    is_scanned: bool,
+) -> Stored {
     let is_read = if let Query::Row(wanted) = query { *wanted == row } else { is_scanned };
     Stored { row, column, bytes: bytes_of(table.columns[column].cell(row)), is_read }
 }
@@ -30,7 +36,7 @@ fn stored(table: &Table, query: &Query, row: usize, column: usize, is_scanned: b
 pub fn by_rows(table: &Table, query: &Query) -> Vec<Stored> {
     let width = table.columns.len();
     (0..table.rows() * width)
-        .map(|cell| stored(table, query, cell / width, cell % width, true))
+        .map(|cell| stored_cell(table, query, cell / width, cell % width, true))
         .collect()
 }
 
@@ -38,7 +44,9 @@ pub fn by_columns(table: &Table, query: &Query, group: &Group) -> Vec<Stored> {
     let mut cells = Vec::new();
     for column in 0..table.columns.len() {
         let is_scanned = table.needs_group(query, group) && table.needs_column(query, column);
-        cells.extend(group.rows.clone().map(|row| stored(table, query, row, column, is_scanned)));
+        cells.extend(
+            group.rows.clone().map(|row| stored_cell(table, query, row, column, is_scanned)),
+        );
     }
     cells
 }

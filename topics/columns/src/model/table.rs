@@ -150,7 +150,7 @@ impl Column {
     pub fn parse(&self, text: &str) -> Option<Cell> {
         match self.kind {
             Kind::Text => Some(Cell::Text(text.into())),
-            Kind::Integer => scaled(text, self.decimals).map(Cell::Number),
+            Kind::Integer => parse_scaled_decimal(text, self.decimals).map(Cell::Number),
             _ => self
                 .spellings
                 .iter()
@@ -161,7 +161,7 @@ impl Column {
 }
 
 /// A decimal number as a whole one: “12.5” with 2 decimals is 1250.
-pub fn scaled(text: &str, decimals: u32) -> Option<i64> {
+pub fn parse_scaled_decimal(text: &str, decimals: u32) -> Option<i64> {
     let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
     if fraction.starts_with(['+', '-']) {
         return None;

@@ -1,7 +1,7 @@
 //! One column above its encoded form, and the bytes of both.
 
 use super::cells::{Light, draw_cell};
-use super::{Detail, above_note, draw_note, mark_subject, reached};
+use super::{Detail, above_note, draw_note, items_reached, mark_subject};
 use crate::model::sales::CITY;
 use crate::model::shrink::{Shrunk, plain_bytes};
 use crate::subjects::SubjectKind;
@@ -59,7 +59,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, progress: f32, detail: Detail) {
         world,
         cells: cells.grid(rows, 1, sketch.space.small),
         below,
-        done: reached(rows, progress),
+        done: items_reached(rows, progress),
     };
     for (row, rank) in column.ranks.iter().enumerate() {
         strip.draw_value(sketch, strip.cells.cell(row), *rank, Light::Resting);

@@ -2,7 +2,9 @@
 //! side.
 
 use super::cells::Light;
-use super::{Detail, above_note, draw_query, mark_subject, phase, query_row, reached, write_note};
+use super::{
+    Detail, above_note, draw_query, items_reached, mark_subject, phase, query_row, write_note,
+};
 use crate::model::parquet::Encoding;
 use crate::model::table::{Group, Query};
 use crate::settings::{Packing, Show};
@@ -141,7 +143,7 @@ fn draw_groups(sketch: &mut Sketch, world: &World, area: Area, progress: f32) ->
         let row = body.row(index, groups);
         let strip = if is_dense { row } else { row.padded(0.0, THIN) };
         let light = Light::of(
-            index < reached(groups, progress),
+            index < items_reached(groups, progress),
             store.table.needs_group(&world.query, group),
         );
         mark_subject(sketch, world, strip, SubjectKind::Group, index);
@@ -217,7 +219,7 @@ fn draw_footer(sketch: &mut Sketch, world: &World, area: Area, progress: f32) {
             (row.h * FILLED).min(RANGE_HEIGHT * sketch.em),
         );
         let light = Light::of(
-            index < reached(groups, progress),
+            index < items_reached(groups, progress),
             store.table.needs_group(&world.query, group),
         );
         let ink =
@@ -276,7 +278,7 @@ fn draw_files(sketch: &mut Sketch, world: &World, area: Area, progress: f32) -> 
     for (index, (file, cell)) in
         files.iter().zip(body.packed(files.len(), TILE_ASPECT, 0.0).cells()).enumerate()
     {
-        let is_opened = index < reached(files.len(), progress);
+        let is_opened = index < items_reached(files.len(), progress);
         let tile = cell.fitted(TILE_ASPECT).scaled(FILLED);
         let is_needed =
             is_opened && file.groups.iter().any(|group| table.needs_group(&world.query, group));

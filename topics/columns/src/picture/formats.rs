@@ -1,7 +1,7 @@
 //! The same record in four formats, one below the other and to one scale.
 
 use super::bytes::{READABLE_BYTE, draw_byte, draw_piece, span_in};
-use super::{above_note, draw_note, reached};
+use super::{above_note, draw_note, items_reached};
 use crate::model::record::{Format, Message};
 use crate::world::World;
 use explainer::words::count;
@@ -16,7 +16,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, progress: f32) {
     let messages = Format::ALL.map(|format| world.message(format));
     let colours = world.field_colours();
     let longest = messages.iter().map(|message| message.bytes.len()).max().unwrap_or(1);
-    let written = reached(longest, progress);
+    let written = items_reached(longest, progress);
 
     // Messages wrap if every byte can then be read. Otherwise each is one bar.
     let gap = sketch.space.large;

@@ -4,7 +4,7 @@
 
 use super::cells::{Light, draw_cell, draw_city, draw_price_digit};
 use super::{
-    Detail, above_note, draw_note, draw_query, mark_subject, query_row, reached, write_note,
+    Detail, above_note, draw_note, draw_query, items_reached, mark_subject, query_row, write_note,
 };
 use crate::actions::value_button;
 use crate::model::layout::{Stored, bytes_read, places_read};
@@ -187,7 +187,7 @@ impl Frame<'_> {
         let [heading, above, body] = area.rows(sketch.space.small, tracks);
         let (beside, body) =
             body.split_left(if has_names_beside { NAME_WIDTH * sketch.em } else { 0.0 });
-        let scanned = reached(cells.len(), world.progress(self.at));
+        let scanned = items_reached(cells.len(), world.progress(self.at));
         if scanned > 0 {
             let amount = match world.query {
                 Query::Row(_) => {

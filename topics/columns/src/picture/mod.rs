@@ -65,7 +65,7 @@ impl Drawing for World {
 }
 
 /// How many of `count` items an animation has reached at this progress, from 0 to 1.
-fn reached(count: usize, progress: f32) -> usize {
+fn items_reached(count: usize, progress: f32) -> usize {
     (count as f32 * progress).ceil() as usize
 }
 

@@ -1,7 +1,7 @@
 //! One sale in one format: each field beside its bytes, and below them the bits of the price.
 
 use super::bytes::draw_piece;
-use super::{mark_subject, reached};
+use super::{items_reached, mark_subject};
 use crate::model::record::{Field, Format, Message, Piece, Role, Value};
 use crate::model::varint::{Cursor, MORE};
 use crate::model::versions::Meaning;
@@ -26,7 +26,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, progress: f32) {
     let fields = world.record();
     let colours = world.field_colours();
     let message = world.message(format);
-    let written = reached(message.bytes.len(), progress);
+    let written = items_reached(message.bytes.len(), progress);
     let bits =
         sketch.lines(if sketch.size == Size::Desk { 4 } else { 3 }).only_if(format != Format::Json);
     let [title, body, bits] =

@@ -3,7 +3,7 @@
 
 use super::bytes::{draw_piece, span_in};
 use super::record::{draw_field, draw_written_field};
-use super::{above_note, draw_note, phase, reached};
+use super::{above_note, draw_note, items_reached, phase};
 use crate::model::record::Format;
 use crate::model::versions::{Exchange, Fate};
 use crate::settings::Age;
@@ -62,7 +62,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, progress: f32) {
         }
     }
 
-    let written = reached(message.bytes.len(), phase(progress, 1, 3));
+    let written = items_reached(message.bytes.len(), phase(progress, 1, 3));
     for piece in &message.pieces {
         draw_piece(
             sketch,

@@ -128,7 +128,7 @@ pub fn explanation(cause: &str) -> Option<(&'static str, &'static str)> {
 }
 
 /// A finding about a phase, with the explanation of its likely cause.
-fn explained(head: String, request: &Request, phase: Phase) -> Option<Finding> {
+fn finding_with_cause(head: String, request: &Request, phase: Phase) -> Option<Finding> {
     let (reason, advice) = explanation(cause(request, phase))?;
     let is_slow = request.time(phase) >= SLOW_MS;
     let finding = if is_slow { Finding::risk(head) } else { Finding::note(head) };
@@ -154,7 +154,7 @@ fn longest_phase(requests: &Requests) -> Option<Finding> {
         ms(time),
         ms(request.total())
     );
-    explained(head, request, phase)
+    finding_with_cause(head, request, phase)
 }
 
 /// The longest unusual phase of any request, apart from the one that `longest_phase` reports.
@@ -168,7 +168,7 @@ fn other_slow_phase(requests: &Requests) -> Option<Finding> {
     let (time, request, phase, name) = unusual.max_by(|(a, ..), (b, ..)| a.total_cmp(b))?;
 
     let head = format!("{} took {}{}.", capitalised(name), ms(time), place(requests, request));
-    explained(head, request, phase)
+    finding_with_cause(head, request, phase)
 }
 
 /// Compares the slowest request with the others, and names the phase that differs most.

@@ -10,7 +10,7 @@ const GROUP_WITHOUT_RULE: &str = "the group above has no Allow or Disallow, so G
 ///
 /// `Robots::parse` follows Scrapy, where a line such as `Crawl-delay` also ends a list of agents.
 /// In the RFC only a rule does, so a group without a rule is merged with the next one.
-pub fn standardised(mut robots: Robots) -> (Robots, LineErrors) {
+pub fn regroup_by_rfc(mut robots: Robots) -> (Robots, LineErrors) {
     let mut faults = LineErrors::new();
     let mut merged_group = 0;
     let mut parsed_group = 0;

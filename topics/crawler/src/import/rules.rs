@@ -36,7 +36,7 @@ pub struct Site {
 
 impl Site {
     pub fn new(robots: &Robots, addresses: &[String]) -> Site {
-        let (robots, mistakes) = mistakes::standardised(robots.clone());
+        let (robots, mistakes) = mistakes::regroup_by_rfc(robots.clone());
         let tried = if addresses.is_empty() { sample_paths(&robots) } else { addresses.to_vec() };
         Site { general: robots.groups_for(Agent::Ours.product_name()), robots, mistakes, tried }
     }
@@ -50,7 +50,7 @@ fn sample_paths(robots: &Robots) -> Vec<String> {
     samples.into_iter().map(String::from).collect()
 }
 
-fn quoted(text: &str) -> String {
+fn short_quote(text: &str) -> String {
     format!("“{}”", shortened(text, MAX_QUOTE_LENGTH))
 }
 
@@ -66,7 +66,7 @@ impl Outcome {
         let ruling = robots.judge(groups, address);
         let reason = ruling.winner().map_or(", because no rule matches".into(), |rule| {
             let line = &robots.lines[rule.line];
-            format!(" by line {}, {}", line.number, quoted(&line.text()))
+            format!(" by line {}, {}", line.number, short_quote(&line.text()))
         });
         let is_allowed = ruling.allows();
         let doubt = doubt(robots, &ruling).unwrap_or_default();
@@ -74,7 +74,11 @@ impl Outcome {
         Outcome {
             is_allowed,
             rule,
-            sentence: format!("{} is {}{reason}{doubt}.", quoted(address), verdict(is_allowed)),
+            sentence: format!(
+                "{} is {}{reason}{doubt}.",
+                short_quote(address),
+                verdict(is_allowed)
+            ),
         }
     }
 }
@@ -134,8 +138,8 @@ fn unnamed_crawlers(Site { robots, general, tried, .. }: &Site) -> Option<Findin
     let outcomes = tried.iter().map(|address| Outcome::of(robots, general, address));
     let (allowed, refused): (Vec<_>, Vec<_>) = outcomes.partition(|outcome| outcome.is_allowed);
     let what = match &tried[..] {
-        [address] if refused.is_empty() => format!("may fetch {}", quoted(address)),
-        [address] => format!("must not fetch {}", quoted(address)),
+        [address] if refused.is_empty() => format!("may fetch {}", short_quote(address)),
+        [address] => format!("must not fetch {}", short_quote(address)),
         _ => format!("may fetch {} of {} URLs", allowed.len(), tried.len()),
     };
 
@@ -159,7 +163,7 @@ fn closed_site(Site { robots, general, .. }: &Site) -> Option<Finding> {
     let finding = Finding::risk("Crawlers that are not named may fetch only what an Allow opens.")
         .because(format!(
             "{} matches every URL. That stops fetching, but not indexing.",
-            quoted(&rule.text())
+            short_quote(&rule.text())
         ))
         .check(
             "`curl -i https://HOST/robots.txt` shows what each host serves. On a test site, this \
@@ -211,8 +215,8 @@ pub fn about_spellings(addresses: &[String]) -> Vec<Finding> {
     let mut repeats = Vec::new();
     for (index, key) in keys.iter().enumerate() {
         if let Some(first) = keys[..index].iter().position(|earlier| earlier == key) {
-            let repeat = quoted(&addresses[index]);
-            let original = quoted(&addresses[first]);
+            let repeat = short_quote(&addresses[index]);
+            let original = short_quote(&addresses[first]);
             repeats.push(format!("{repeat} is the same as {original}."));
         }
     }

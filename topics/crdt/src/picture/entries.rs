@@ -9,7 +9,7 @@ use crate::model::sequence::Item;
 use crate::model::set::Set;
 use crate::model::{Author, Id};
 use crate::replica::Replica;
-use crate::words::{clipped, glyphs, id, letter, quoted, times_of_day};
+use crate::words::{clip_text, glyphs, id, letter, short_quote, times_of_day};
 use crate::world::World;
 
 #[derive(Clone, Copy, PartialEq)]
@@ -104,7 +104,7 @@ fn set_entries(world: &World, set: &Set) -> Vec<Entry> {
         let tag = member.tag.map(id).unwrap_or_default();
         let author = member.tag.map(|tag| tag.author);
         let status = if member.is_tombstone { Status::Tombstone } else { Status::Live };
-        let entry = Entry::new(column as u32, tag, clipped(&member.item, 12), author);
+        let entry = Entry::new(column as u32, tag, clip_text(&member.item, 12), author);
         entries.push(Entry { status, ..entry });
     }
     entries
@@ -173,7 +173,12 @@ fn write_entry(world: &World, write: &Write) -> Entry {
     };
     Entry {
         captions,
-        ..Entry::new(key(write.id), String::new(), clipped(&write.value, 12), Some(write.id.author))
+        ..Entry::new(
+            key(write.id),
+            String::new(),
+            clip_text(&write.value, 12),
+            Some(write.id.author),
+        )
     }
 }
 
@@ -200,7 +205,7 @@ pub fn focus(world: &World, site: Author, now: &[Entry], note: &str) -> Option<u
         // A merge of sets can change several items, and the note names one of them, which may be
         // unchanged.
         Replica::Set(_) => {
-            let is_named = |entry: &Entry| note.contains(&quoted(&entry.body));
+            let is_named = |entry: &Entry| note.contains(&short_quote(&entry.body));
             let changed = now.iter().position(|entry| is_named(entry) && !before.contains(entry));
             changed.or(now.iter().position(is_named)).or(first_changed)
         }

@@ -4,7 +4,7 @@
 use super::{Extra, colour};
 use crate::replica::Replica;
 use crate::settings::DataType;
-use crate::words::{self, clipped, letter};
+use crate::words::{self, clip_text, letter};
 use crate::world::{Growth, World};
 use draw::scene::Token;
 use explainer::{OptionalPart, SettingRules, Simulation, View};
@@ -95,7 +95,7 @@ fn draw_orders(sketch: &mut Sketch, world: &World, area: Area) {
             Text::new(&letters.join(" → ")).or(&letters.join(" ")).small(),
             Place::inside(lines.row(0, 2)),
         );
-        let [long, short, shortest] = [24, 12, 5].map(|most| clipped(&merged.value(), most));
+        let [long, short, shortest] = [24, 12, 5].map(|most| clip_text(&merged.value(), most));
         sketch.label(
             Text::name(&long).or(&short).or(&shortest).small(),
             Place::inside(lines.row(1, 2)),

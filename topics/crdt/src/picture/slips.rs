@@ -4,7 +4,7 @@ use super::entries::{entries, focus};
 use super::tiles::{Surface, TileGroup};
 use crate::model::Author;
 use crate::replica::Replica;
-use crate::words::{clipped, letter, reading};
+use crate::words::{clip_text, letter, reading};
 use crate::world::World;
 use draw::scene::Token;
 use sketch::sizes::{LINE_HEIGHT, MEDIUM};
@@ -99,9 +99,10 @@ pub fn title(world: &World, site: Author, is_shared: bool) -> Text {
         "All read: ".into()
     };
     let value = if replica.value().is_empty() { "nothing".into() } else { replica.value() };
-    let text = Text::name(&(who + &clipped(&value, 60)));
+    let text = Text::name(&(who + &clip_text(&value, 60)));
     // Ever shorter fallbacks, for when the full title does not fit.
-    let text = [28, 18, 12, 8, 4].iter().fold(text, |text, most| text.or(&clipped(&value, *most)));
+    let text =
+        [28, 18, 12, 8, 4].iter().fold(text, |text, most| text.or(&clip_text(&value, *most)));
 
     let fault = match world.expected_if_wrong().filter(|meant| meant.value() != replica.value()) {
         Some(Replica::Register(_)) => "but a write is lost".into(),

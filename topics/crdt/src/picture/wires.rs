@@ -9,7 +9,7 @@ use crate::model::counter::CounterRule;
 use crate::model::sequence::Item;
 use crate::network::{self, Content};
 use crate::replica::Replica;
-use crate::words::{self, clipped, glyphs};
+use crate::words::{self, clip_text, glyphs};
 use crate::world::World;
 use draw::motion::{between, lerp};
 use draw::scene::Token;
@@ -101,7 +101,7 @@ fn state_tag(world: &World, state: &Replica, look: Look) -> Text {
     };
     let words: Vec<_> = entries.iter().map(word).collect();
     let summary = if matches!(state, Replica::Counter(_)) {
-        format!("sum {}", clipped(&state.value(), 6))
+        format!("sum {}", clip_text(&state.value(), 6))
     } else if words.is_empty() {
         return Text::tag("empty", look);
     } else {
@@ -122,12 +122,12 @@ fn tag(world: &World, message: &network::Message, look: Look) -> Text {
         [Content::Update(update)] if update.inserted.is_empty() => characters("−", &update.deleted),
         [Content::Update(update)] => characters("+", &update.inserted),
         [Content::State { state: Replica::Register(register), .. }] => {
-            clipped(&register.values().join(" "), 7)
+            clip_text(&register.values().join(" "), 7)
         }
         [Content::State { state: Replica::Counter(counter), .. }]
             if matches!(counter.rule, CounterRule::Max | CounterRule::Sum) =>
         {
-            clipped(&counter.value().to_string(), 7)
+            clip_text(&counter.value().to_string(), 7)
         }
         [Content::State { state, .. }] => return state_tag(world, state, look),
         ref edits => format!("{} edits", edits.len()),

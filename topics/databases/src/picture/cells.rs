@@ -148,7 +148,7 @@ impl Painter<'_> {
                 Direction::Across => rest.split_top(share * area.h),
                 Direction::Down => rest.split_left(share * area.w),
             };
-            self.cell(sketch, own, *cell);
+            self.draw_cell(sketch, own, *cell);
             rest = others;
         }
 
@@ -217,7 +217,7 @@ impl Painter<'_> {
             || (state != State::Untouched && self.needs(place))
     }
 
-    fn cell(&self, sketch: &mut Sketch, area: Area, cell: Cell) {
+    fn draw_cell(&self, sketch: &mut Sketch, area: Area, cell: Cell) {
         let (place, _) = cell;
         let state = self.state(cell);
         let own = self.colour(cell);
@@ -260,14 +260,14 @@ impl Painter<'_> {
             return sketch.label(text, sketch::Place::at(name.middle()));
         }
 
-        self.sign(sketch, area, (place, value), colour);
+        self.draw_sign(sketch, area, (place, value), colour);
         if state == State::Untouched {
             signs::veil(sketch, inner);
         }
     }
 
     /// Draws a value as a small picture. A post is shown by its first word.
-    fn sign(&self, sketch: &mut Sketch, area: Area, (place, value): Cell, colour: Token) {
+    fn draw_sign(&self, sketch: &mut Sketch, area: Area, (place, value): Cell, colour: Token) {
         let large = area.scaled(SIGN_SHARE);
         let small = large.flattened_to(MAX_DETAIL_HEIGHT * sketch.em);
         match value.field {

@@ -9,7 +9,7 @@
 //! ;; Query time: 24 msec
 //! ```
 
-use super::dig::{Output, name, shortened};
+use super::dig::{Output, name, shorten_for_quote};
 use crate::model::Name;
 use explainer::own_data::Line;
 use std::net::IpAddr;
@@ -81,10 +81,10 @@ pub fn question(line: &str) -> Option<(Name, String)> {
     let is_url = asked.contains([':', '/']) && !asked.starts_with(['[', '<']);
     let asked = match name(asked) {
         Ok(name) => name,
-        Err(_) if is_url => shortened(asked.trim_end_matches('.')).into(),
+        Err(_) if is_url => shorten_for_quote(asked.trim_end_matches('.')).into(),
         Err(_) => return None,
     };
-    Some((asked, shortened(kind)))
+    Some((asked, shorten_for_quote(kind)))
 }
 
 impl Output {
@@ -92,7 +92,7 @@ impl Output {
         let words = || arguments.split_whitespace();
         let mut names =
             words().filter(|word| word.contains('.') && word.parse::<IpAddr>().is_err());
-        self.server = words().find_map(|word| word.strip_prefix('@')).map(shortened);
+        self.server = words().find_map(|word| word.strip_prefix('@')).map(shorten_for_quote);
         self.command = Command {
             name: names.find_map(|word| name(word).ok()),
             kind: words().map(str::to_ascii_uppercase).find(|word| TYPES.contains(&word.as_str())),
@@ -108,7 +108,7 @@ impl Output {
         // The full phrase is "couldn't get address for", whose apostrophe varies.
         if let Some((_, rest)) = text.split_once("t get address for ") {
             let server = rest.split(':').next().unwrap_or(rest);
-            self.unresolved_server = Some(shortened(server.trim_matches(['\'', '‘', '’'])));
+            self.unresolved_server = Some(shorten_for_quote(server.trim_matches(['\'', '‘', '’'])));
         } else if has(&MALFORMED) {
             self.is_malformed = true;
         } else if (text.starts_with("BAD") && text.ends_with("REFERRAL"))
@@ -120,7 +120,7 @@ impl Output {
             // The closing "no servers could be reached" must not replace a more exact error.
             let has_better_error = has(&NO_SERVER) && self.network_error.is_some();
             if has(&NETWORK_ERRORS) && !has_better_error {
-                self.network_error = Some(shortened(text));
+                self.network_error = Some(shorten_for_quote(text));
             }
         } else {
             return false;
@@ -146,7 +146,7 @@ impl Output {
             let status = after("status:").or(after("rcode:"));
             line.mark(text, "Header");
             self.mark(line, status.unwrap_or_default(), "Status");
-            self.status = status.map(shortened);
+            self.status = status.map(shorten_for_quote);
             self.has_no_server = false;
             return;
         }
@@ -156,7 +156,7 @@ impl Output {
                 self.flags = rest
                     .iter()
                     .take_while(|word| !word.ends_with(':'))
-                    .map(|flag| shortened(flag))
+                    .map(|flag| shorten_for_quote(flag))
                     .collect();
                 for flag in rest.iter().take(self.flags.len()) {
                     line.mark(flag, flag);
@@ -177,7 +177,7 @@ impl Output {
             }
             ["Query", "time:", time, "msec"] => self.query_ms = time.parse().ok(),
             ["SERVER:" | "From", server, ..] => {
-                self.server = server.split(['#', '@']).next().map(shortened);
+                self.server = server.split(['#', '@']).next().map(shorten_for_quote);
                 self.is_complete = !self.is_trace();
             }
             ["Truncated", "retrying", ..] => {
@@ -199,13 +199,13 @@ impl Output {
         if self.extended_errors.len() < MOST_EXTENDED_ERRORS {
             // An unreadable code counts as 0, which RFC 8914 calls "other error".
             self.extended_errors
-                .push(ExtendedError { code: code.unwrap_or(0), line: shortened(line) });
+                .push(ExtendedError { code: code.unwrap_or(0), line: shorten_for_quote(line) });
         }
     }
 
     fn add_reply(&mut self, server: &str) {
         let server = server.rsplit('(').next().unwrap_or(server).trim_end_matches(')');
-        self.replies.push(Reply { server: shortened(server), records: self.records.len() });
+        self.replies.push(Reply { server: shorten_for_quote(server), records: self.records.len() });
         // A referral begins with NS records. An answer or a denial ends the trace.
         let start = self.replies.iter().nth_back(1).map_or(0, |reply| reply.records);
         let records = self.records.get(start..).unwrap_or_default();

@@ -63,7 +63,7 @@ impl Entry {
         Ok(Entry {
             name: name(owner)?,
             ttl,
-            kind: shortened(kind),
+            kind: shorten_for_quote(kind),
             content,
             data: data.join(" ").trim_end_matches('.').into(),
             ttl_at: Span::default(),
@@ -248,6 +248,6 @@ fn is_masked(address: &str) -> bool {
     !address.ends_with('.') && address.contains(|c: char| !c.is_ascii_digit() && !".:".contains(c))
 }
 
-pub fn shortened(text: &str) -> String {
+pub fn shorten_for_quote(text: &str) -> String {
     explainer::words::shortened(text, MAX_QUOTE_LENGTH)
 }

@@ -6,7 +6,7 @@
 
 use super::chain::{Chain, End};
 use super::comments::{arguments, question};
-use super::dig::{self, Content, Entry, Output, shortened};
+use super::dig::{self, Content, Entry, Output, shorten_for_quote};
 use super::{Pasted, diagnosis, other_tools, rules};
 use explainer::own_data::{Finding, Imported, Line, Rank, Reading, Span, Text, judge};
 use explainer::words::count;
@@ -144,10 +144,10 @@ impl<'a> Parser<'a> {
         if looks_like_record && let Err(why) = &record {
             line.reject(why);
             self.current.broken.get_or_insert_with(|| {
-                format!("The line “{}” cannot be read: {why}", shortened(&words.join(" ")))
+                format!("The line “{}” cannot be read: {why}", shorten_for_quote(&words.join(" ")))
             });
         }
-        Some(marked(record.ok()?, &words, line.paste))
+        Some(mark_record(record.ok()?, &words, line.paste))
     }
 
     /// The error message for a paste without any lookup.
@@ -165,7 +165,7 @@ impl<'a> Parser<'a> {
 }
 
 /// Marks the words of a record in the pasted text, and notes where its TTL and its data are.
-fn marked(record: Entry, words: &[&str], text: &Text) -> Entry {
+fn mark_record(record: Entry, words: &[&str], text: &Text) -> Entry {
     let [name, ttl, rest @ ..] = words else { return record };
     text.mark(name, "Name");
     let ttl_at = text.mark(ttl, "TTL");

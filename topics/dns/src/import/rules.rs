@@ -7,7 +7,7 @@
 
 use super::chain::{Chain, End};
 use super::diagnosis;
-use super::dig::{Content, Entry, shortened};
+use super::dig::{Content, Entry, shorten_for_quote};
 use super::lookups::Lookup;
 use crate::model::{Record, is_within};
 use crate::words::{span, value, zone_name};
@@ -28,7 +28,7 @@ pub const RULES: &[fn(&Lookup) -> Option<Finding>] = &[
     mistyped_target,
     several_mail_policies,
     denial,
-    unanswered,
+    unanswered_lookup,
     no_chain,
     special_address,
     doubtful_success,
@@ -114,7 +114,7 @@ fn appended_zone(record: &Entry, target: &str) -> Option<Finding> {
     }
 
     let finding = Finding::risk("The zone’s name seems to have been appended to a full name.");
-    let choice = format!("Whether to write “{}”, with its last dot.", shortened(written));
+    let choice = format!("Whether to write “{}”, with its last dot.", shorten_for_quote(written));
     Some(with_record_change(finding.on([record.data_at]), record, &choice))
 }
 
@@ -219,7 +219,7 @@ fn cause_of_denial(Lookup { output, .. }: &Lookup, chain: &Chain) -> &'static st
 }
 
 /// The reply has neither the record nor a denial.
-fn unanswered(Lookup { output, chain, has_failed }: &Lookup) -> Option<Finding> {
+fn unanswered_lookup(Lookup { output, chain, has_failed }: &Lookup) -> Option<Finding> {
     let chain = chain.as_ref().ok()?;
     if *has_failed || chain.end() != End::Unanswered {
         return None;
@@ -335,7 +335,7 @@ fn records(lookup: &Lookup) -> Option<Finding> {
     let Chain { target, answers, .. } = lookup.answer()?;
     let first = answers.first()?;
     let values: Vec<_> = answers.iter().map(|record| &record.data).collect();
-    let values = shortened(&listed(&values));
+    let values = shorten_for_quote(&listed(&values));
 
     let is_from_zone = output.has_flag("aa") || !output.replies.is_empty();
     let source = if first.ttl == 0 {

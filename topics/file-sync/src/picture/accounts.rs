@@ -1,7 +1,7 @@
 //! Your file above the chunk store, and another user's chunks below it, each with the server's
 //! answer.
 
-use super::pieces::{NEW, old_colour, panel, tile};
+use super::pieces::{NEW, draw_panel, draw_tile, old_colour};
 use crate::model::store::ChunkHash;
 use crate::run::accounts::{Accounts, FILE};
 use crate::subjects::SERVER;
@@ -28,18 +28,18 @@ pub fn draw(sketch: &mut Sketch, room: Area, accounts: &Accounts) {
     ];
 
     let [you, yours, _, server, _, answers, theirs, other] = room.rows(0.0, tracks);
-    user(sketch, you, "your file");
-    user(
+    draw_user(sketch, you, "your file");
+    draw_user(
         sketch,
         other,
         if accounts.is_guessing { "another user’s guesses" } else { "another user’s file" },
     );
-    let shelves = stores(sketch, server, accounts);
+    let shelves = draw_stores(sketch, server, accounts);
     let yours = yours.narrowed_to(MAX_FILE_WIDTH * sketch.em).grid(FILE.len(), 1, gap);
     let stored = |store: usize, at: usize| shelves[store].column(at, FILE.len());
     for (at, word) in FILE.iter().enumerate() {
-        tile(sketch, yours.cell(at), Look::Tinted(old_colour(at)), Text::name(word));
-        join(
+        draw_tile(sketch, yours.cell(at), Look::Tinted(old_colour(at)), Text::name(word));
+        draw_join(
             sketch,
             yours.cell(at).bottom_middle(),
             stored(0, at).top_middle(),
@@ -54,7 +54,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, accounts: &Accounts) {
     for (index, (area, word)) in theirs.grid(offered.len(), 1, gap).cells().zip(offered).enumerate()
     {
         let Some(&was_there) = accounts.answers.get(index) else {
-            tile(sketch, area, Look::Plain, Text::name(word));
+            draw_tile(sketch, area, Look::Plain, Text::name(word));
             continue;
         };
         let colour = match (was_there, accounts.is_guessing) {
@@ -63,7 +63,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, accounts: &Accounts) {
             (false, true) => Token::Soft,
             (false, false) => NEW,
         };
-        tile(sketch, area, Look::Tinted(colour), Text::name(word));
+        draw_tile(sketch, area, Look::Tinted(colour), Text::name(word));
         let answer = area.in_row(answers);
         sketch.label(
             if was_there { Text::name("have it").small() } else { Text::soft("send it") },
@@ -75,15 +75,15 @@ pub fn draw(sketch: &mut Sketch, room: Area, accounts: &Accounts) {
                 (shelves[last].column(index, offered.len()), Style::line(WIRE, MEDIUM).dashed())
             }
         };
-        join(sketch, answer.top_middle(), to.in_row(server).bottom_middle(), style);
+        draw_join(sketch, answer.top_middle(), to.in_row(server).bottom_middle(), style);
     }
 }
 
-fn join(sketch: &mut Sketch, from: Point, to: Point, style: Style) {
+fn draw_join(sketch: &mut Sketch, from: Point, to: Point, style: Style) {
     sketch.path(&Path::at(from).sweep_upright_to(to), style);
 }
 
-fn user(sketch: &mut Sketch, row: Area, words: &str) {
+fn draw_user(sketch: &mut Sketch, row: Area, words: &str) {
     let text = Text::name(words);
     let size = row.h.min(ICON * sketch.em) - sketch.space.small;
     let area = sketch.area_of(&text, row.middle());
@@ -92,7 +92,7 @@ fn user(sketch: &mut Sketch, row: Area, words: &str) {
 }
 
 /// Returns the row of chunks in each store.
-fn stores(sketch: &mut Sketch, area: Area, accounts: &Accounts) -> Vec<Area> {
+fn draw_stores(sketch: &mut Sketch, area: Area, accounts: &Accounts) -> Vec<Area> {
     let names: &[&str] = if accounts.stores.len() == 1 {
         &["server: one chunk store for all accounts"]
     } else {
@@ -102,7 +102,7 @@ fn stores(sketch: &mut Sketch, area: Area, accounts: &Accounts) -> Vec<Area> {
     let panels = area.grid(names.len(), 1, sketch.space.large);
     let mut shelves = Vec::new();
     for (index, store) in accounts.stores.iter().enumerate() {
-        panel(sketch, panels.cell(index));
+        draw_panel(sketch, panels.cell(index));
         let inner =
             panels.cell(index).inset(sketch.space.medium).narrowed_to(MAX_FILE_WIDTH * sketch.em);
         let [shelf, name] = inner.rows(
@@ -112,7 +112,7 @@ fn stores(sketch: &mut Sketch, area: Area, accounts: &Accounts) -> Vec<Area> {
         sketch.label(Text::new(names[index]), Place::inside(name));
         let cells = shelf.grid(FILE.len(), 1, sketch.space.small);
         for (at, (_, word)) in store.chunks.iter().enumerate() {
-            tile(
+            draw_tile(
                 sketch,
                 cells.cell(at),
                 Look::Tinted(if index == 0 { old_colour(at) } else { NEW }),

@@ -3,7 +3,7 @@
 //! into its chunk store. Each word is one chunk, and new chunks are orange.
 
 use super::Extra;
-use super::pieces::{NEW, laptop, old_colour, panel, tile};
+use super::pieces::{NEW, draw_laptop, draw_panel, draw_tile, old_colour};
 use crate::actions::{change, restore, switch};
 use crate::model::service::{CHUNKS, Exchange, Hashes, Progress};
 use crate::model::store::{ChunkHash, Store};
@@ -41,7 +41,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, all: &Devices, motion: f32, view: &
     let picture =
         Picture { all, has_store, travelling: if motion < 1.0 { all.exchange } else { None } };
     if is_server_alone {
-        return picture.close_up(sketch, room);
+        return picture.draw_close_up(sketch, room);
     }
 
     let tracks = [
@@ -50,10 +50,10 @@ pub fn draw(sketch: &mut Sketch, room: Area, all: &Devices, motion: f32, view: &
         Track::share(1.15).at_least(MIN_SERVER_HEIGHT * sketch.em),
     ];
     let [top, wires, server] = room.rows(0.0, tracks);
-    let remark = picture.server(sketch, server);
+    let remark = picture.draw_server(sketch, server);
     for index in 0..NAMES.len() {
-        picture.wire(sketch, wires.column(index, NAMES.len()), index);
-        picture.device(sketch, top.column(index, NAMES.len()), index);
+        picture.draw_wire(sketch, wires.column(index, NAMES.len()), index);
+        picture.draw_device(sketch, top.column(index, NAMES.len()), index);
     }
 
     if let Some((index, exchange)) = picture.travelling {
@@ -91,7 +91,7 @@ impl Picture<'_> {
     }
 
     /// A file as a list. Where it is not `spelt_out`, a stroke stands for each unchanged word.
-    fn file(
+    fn draw_file(
         &self,
         sketch: &mut Sketch,
         area: Area,
@@ -129,7 +129,7 @@ impl Picture<'_> {
         }
     }
 
-    fn device(&self, sketch: &mut Sketch, column: Area, index: usize) {
+    fn draw_device(&self, sketch: &mut Sketch, column: Area, index: usize) {
         let state = &self.all.service.devices[index];
         let copy = state.conflicted_copies.last();
         let (name, body) = column.split_top(LINE_HEIGHT * sketch.em + sketch.space.tiny);
@@ -139,16 +139,19 @@ impl Picture<'_> {
             Text::name(NAMES[index]).then(Text::soft(&format!(" version {}", state.base))),
             Place::aligned_in(name, 0.5, 0.0),
         );
-        let screen =
-            if index == LAPTOP { laptop(sketch, body) } else { sketch.phone(body, Token::Soft) };
+        let screen = if index == LAPTOP {
+            draw_laptop(sketch, body)
+        } else {
+            sketch.phone(body, Token::Soft)
+        };
         let sheet = Track::rest().at_most(MAX_FILE_WIDTH * sketch.em);
         let [file, beside] = screen
             .inset(sketch.space.tiny)
             .columns(sketch.space.medium, [sheet, sheet.only_if(copy.is_some())]);
         let is_crowded = sketch.size == Size::Phone && (self.has_store || copy.is_some());
-        self.file(sketch, file, &state.file, &state.store, !is_crowded);
+        self.draw_file(sketch, file, &state.file, &state.store, !is_crowded);
         if let Some(copy) = copy {
-            self.file(sketch, beside, copy, &state.store, false);
+            self.draw_file(sketch, beside, copy, &state.store, false);
         }
 
         for slot in 0..CHUNKS {
@@ -157,7 +160,7 @@ impl Picture<'_> {
         }
     }
 
-    fn wire(&self, sketch: &mut Sketch, area: Area, index: usize) {
+    fn draw_wire(&self, sketch: &mut Sketch, area: Area, index: usize) {
         let top = area.top_middle();
         let bottom = area.bottom_middle();
         let Traffic { uploaded, downloaded } = self.all.traffic[index];
@@ -187,21 +190,21 @@ impl Picture<'_> {
     }
 
     /// The server's two halves, with their names.
-    fn close_up(&self, sketch: &mut Sketch, area: Area) -> Remark {
-        panel(sketch, area);
+    fn draw_close_up(&self, sketch: &mut Sketch, area: Area) -> Remark {
+        draw_panel(sketch, area);
         sketch.hit_area(area, SERVER, "Server");
         let gap = sketch.space.large;
         let [head, body, foot] =
             area.inset(gap).rows(gap, [sketch.lines(1), Track::rest(), sketch.lines(1)]);
         sketch.label(Text::name("Metadata: lists of hashes"), Place::inside(head));
         sketch.label(Text::name("Chunk store"), Place::inside(foot));
-        let remark = self.versions(sketch, body);
+        let remark = self.draw_versions(sketch, body);
         if self.travelling.is_none() { remark } else { None }
     }
 
-    fn server(&self, sketch: &mut Sketch, area: Area) -> Remark {
+    fn draw_server(&self, sketch: &mut Sketch, area: Area) -> Remark {
         let space = sketch.space;
-        panel(sketch, area);
+        draw_panel(sketch, area);
         sketch.hit_area(area, SERVER, "Server");
         let name = Text::name("server").small();
         let [sign, body] = area.inset(space.medium).columns(
@@ -211,17 +214,17 @@ impl Picture<'_> {
         let sign = sign.fitted(1.0).inset(space.small);
         sketch.server(sign, Look::Plain);
         sketch.label(name, Place::below(sign));
-        self.versions(sketch, body)
+        self.draw_versions(sketch, body)
     }
 
     /// The latest versions side by side: as files, or as hashes that point into the chunk store.
-    fn versions(&self, sketch: &mut Sketch, body: Area) -> Remark {
+    fn draw_versions(&self, sketch: &mut Sketch, body: Area) -> Remark {
         let service = &self.all.service;
         let space = sketch.space;
         let (names, body) = body.split_top(LINE_HEIGHT * sketch.em + space.small);
         let rows = self.all.latest_rows();
         let (newest, _) = service.newest;
-        let mut remark = if self.has_store { self.store(sketch, body) } else { None };
+        let mut remark = if self.has_store { self.draw_store(sketch, body) } else { None };
         for (column, row) in body.grid(rows.len(), 1, space.huge).cells().zip(rows) {
             let name = row.version.map_or("copy".into(), |number| format!("version {number}"));
             sketch.label(Text::new(&name).small(), Place::inside(column.in_row(names)));
@@ -234,7 +237,7 @@ impl Picture<'_> {
             }
 
             if self.has_store {
-                self.hashes(
+                self.draw_hashes(
                     sketch,
                     column.row(0, CHUNKS).top_part(MAX_HASH_HEIGHT * sketch.em),
                     &row.hashes,
@@ -256,19 +259,19 @@ impl Picture<'_> {
                 ),
             };
             sketch.rect(sheet, THICK, Style::filled(Token::Card).outlined(outline, MEDIUM));
-            self.file(sketch, sheet.inset(space.small), &row.hashes, &service.store, false);
+            self.draw_file(sketch, sheet.inset(space.small), &row.hashes, &service.store, false);
             remark = remark.or(words.map(|words| (words, sheet.bottom_middle())));
         }
         remark
     }
 
-    fn store(&self, sketch: &mut Sketch, body: Area) -> Remark {
+    fn draw_store(&self, sketch: &mut Sketch, body: Area) -> Remark {
         let service = &self.all.service;
         for (at, (hash, word)) in service.store.chunks.iter().enumerate() {
             if self.travelling.is_none_or(|(_, exchange)| exchange != Exchange::Uploaded(*hash)) {
                 let look =
                     if at < CHUNKS { Look::Tinted(old_colour(at)) } else { Look::Solid(NEW) };
-                tile(
+                draw_tile(
                     sketch,
                     self.shelf(sketch, body, at),
                     look,
@@ -296,7 +299,7 @@ impl Picture<'_> {
             .narrowed_to(MAX_CHUNK_WIDTH * sketch.em)
     }
 
-    fn hashes(&self, sketch: &mut Sketch, list: Area, hashes: &Hashes, body: Area) {
+    fn draw_hashes(&self, sketch: &mut Sketch, list: Area, hashes: &Hashes, body: Area) {
         for (cell, hash) in list.grid(CHUNKS, 1, THICK).cells().zip(*hashes) {
             let mut look = Look::Ghost(Token::Red);
             if let Some(at) = self.all.service.store.position(hash) {
@@ -305,7 +308,7 @@ impl Picture<'_> {
                     .sweep_upright_to(self.shelf(sketch, body, at).top_middle());
                 sketch.path(&way, Style::line(look.colour(), MEDIUM));
             }
-            tile(sketch, cell, look, Text::soft(&hash.short()).optional());
+            draw_tile(sketch, cell, look, Text::soft(&hash.short()).optional());
         }
     }
 }

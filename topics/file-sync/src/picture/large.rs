@@ -85,7 +85,7 @@ pub fn draw_uploads(sketch: &mut Sketch, room: Area, large: &Large, progress: f3
             sketch.card(area, 0.0, Look::Ghost(Token::Soft));
         } else {
             let delta = &outcome.delta;
-            strip(
+            draw_strip(
                 sketch,
                 area,
                 delta,
@@ -104,7 +104,7 @@ pub fn draw_uploads(sketch: &mut Sketch, room: Area, large: &Large, progress: f3
     }
 }
 
-fn strip(sketch: &mut Sketch, area: Area, delta: &Delta, length: usize, progress: f32) {
+fn draw_strip(sketch: &mut Sketch, area: Area, delta: &Delta, length: usize, progress: f32) {
     let done = area.left_part(area.w * progress);
     sketch.rect(done, 0.0, Style::filled(tint(Token::Blue)).outlined(Token::Soft, HAIRLINE));
     // Uploads that touch become one shape, so that a file has no more shapes than the strip has

@@ -13,7 +13,7 @@ pub fn old_colour(index: usize) -> Token {
 }
 
 /// Returns the screen.
-pub fn laptop(sketch: &mut Sketch, area: Area) -> Area {
+pub fn draw_laptop(sketch: &mut Sketch, area: Area) -> Area {
     let lid = Area::between(area.point(0.08, 0.0), area.point(0.92, 0.94));
     sketch.rect(lid, CELL_CORNER * sketch.em, Style::line(Token::Soft, THICK));
     sketch.rect(area.split_top(lid.h).1, THICK, Style::filled(Token::Soft));
@@ -21,12 +21,12 @@ pub fn laptop(sketch: &mut Sketch, area: Area) -> Area {
 }
 
 /// The ground of what is on the server.
-pub fn panel(sketch: &mut Sketch, area: Area) {
+pub fn draw_panel(sketch: &mut Sketch, area: Area) {
     sketch.rect(area, CARD_CORNER * sketch.em, Style::filled(Token::Wash));
 }
 
 /// A chunk with its word.
-pub fn tile(sketch: &mut Sketch, area: Area, look: Look, text: Text) {
+pub fn draw_tile(sketch: &mut Sketch, area: Area, look: Look, text: Text) {
     sketch.card(area, CELL_CORNER * sketch.em, look);
     sketch.label(text.shrinking(), Place::inside(area));
 }

@@ -2,7 +2,7 @@
 //! a bar for each byte. Ribbons join equal chunks, and an arrow marks each chunk that is uploaded.
 //! A frame (the "window") shows the bytes that the method is looking at.
 
-use super::pieces::{NEW, laptop, old_colour};
+use super::pieces::{NEW, draw_laptop, old_colour};
 use super::{Extra, hashes};
 use crate::actions::insertions;
 use crate::model::cuts::WINDOW;
@@ -112,14 +112,14 @@ pub fn draw(sketch: &mut Sketch, editor: &Editor, moment: &Moment<Run>, view: &V
     let has_letters = view.parts.has(Extra::Letters) && layout.byte_width >= LETTER_WIDTH_PX;
     let has_hashes = !view.parts.has(Extra::Matching);
     let picture = Picture { layout, editor, method: settings.method, has_letters, has_hashes };
-    picture.names(sketch);
+    picture.draw_names(sketch);
     let has_server = !picture.layout.old.is_empty();
     if has_server {
-        picture.ribbons(sketch);
-        picture.old_version(sketch);
+        picture.draw_ribbons(sketch);
+        picture.draw_old_version(sketch);
     }
 
-    picture.new_version(sketch);
+    picture.draw_new_version(sketch);
     let length = editor.new.len();
     let window = match (&editor.phase, settings.method) {
         (_, Method::Whole) => None,
@@ -148,13 +148,15 @@ pub fn draw(sketch: &mut Sketch, editor: &Editor, moment: &Moment<Run>, view: &V
             );
         }
         if !editor.has_uploaded() || !has_server || settings.method == Method::Rsync {
-            picture.window(sketch, window);
+            picture.draw_window(sketch, window);
         }
     }
 
     if editor.has_uploaded() && has_server {
-        picture
-            .uploads(sketch, if editor.phase == Phase::Uploading { moment.motion() } else { 1.0 });
+        picture.draw_uploads(
+            sketch,
+            if editor.phase == Phase::Uploading { moment.motion() } else { 1.0 },
+        );
     }
     match cut {
         Some(cut) if !has_server => sketch.note(
@@ -162,7 +164,7 @@ pub fn draw(sketch: &mut Sketch, editor: &Editor, moment: &Moment<Run>, view: &V
             Text::note("A hash below the threshold makes a cut."),
             cut,
         ),
-        _ => picture.note(sketch, &moment.after.note),
+        _ => picture.draw_note(sketch, &moment.after.note),
     }
 }
 
@@ -176,7 +178,7 @@ impl Picture<'_> {
             .then(|| self.layout.span(self.layout.new, &(first..first + 1)).top_middle())
     }
 
-    fn note(&self, sketch: &mut Sketch, words: &str) {
+    fn draw_note(&self, sketch: &mut Sketch, words: &str) {
         match self.edit() {
             Some(edit) => sketch.note(
                 self.layout.note,
@@ -187,7 +189,7 @@ impl Picture<'_> {
         }
     }
 
-    fn names(&self, sketch: &mut Sketch) {
+    fn draw_names(&self, sketch: &mut Sketch) {
         let Layout { gutter, heading, new, old, footing, .. } = self.layout;
         sketch.hit_area(new, device(0), "Laptop");
         if old.is_empty() {
@@ -223,12 +225,12 @@ impl Picture<'_> {
             )
         };
         let sign = name(sketch, new, "laptop", "new version");
-        laptop(sketch, sign.fitted(LAPTOP_ASPECT));
+        draw_laptop(sketch, sign.fitted(LAPTOP_ASPECT));
         let sign = name(sketch, old, "server", "old version");
         sketch.server(sign.fitted(1.2), Look::Plain);
     }
 
-    fn ribbons(&self, sketch: &mut Sketch) {
+    fn draw_ribbons(&self, sketch: &mut Sketch) {
         let layout = &self.layout;
         let delta = &self.editor.delta;
         for piece in delta.pieces.iter().filter(|piece| piece.bytes.end <= self.editor.decided) {
@@ -259,14 +261,14 @@ impl Picture<'_> {
         }
     }
 
-    fn old_version(&self, sketch: &mut Sketch) {
+    fn draw_old_version(&self, sketch: &mut Sketch) {
         let delta = &self.editor.delta;
         for (index, chunk) in delta.old_chunks.iter().enumerate() {
             let is_unused = self.editor.has_uploaded()
                 && delta.pieces.iter().all(|piece| piece.source != Source::Old(index));
             let content = Content { bytes: &OLD.as_bytes()[chunk.clone()], is_typed: &[] };
             let look = Look::Tinted(if is_unused { Token::Soft } else { old_colour(index) });
-            self.card(
+            self.draw_card(
                 sketch,
                 self.layout.span(self.layout.old, chunk),
                 content,
@@ -276,7 +278,7 @@ impl Picture<'_> {
         }
     }
 
-    fn new_version(&self, sketch: &mut Sketch) {
+    fn draw_new_version(&self, sketch: &mut Sketch) {
         let editor = self.editor;
         let layout = &self.layout;
         for piece in &editor.delta.pieces {
@@ -296,7 +298,7 @@ impl Picture<'_> {
                 is_decided && (self.method == Method::Fixed || piece.source != Source::Upload);
             let title =
                 self.title(content).map(|title| if is_named { title } else { Text::new("") });
-            self.card(sketch, layout.span(layout.new, &bytes), content, look, title);
+            self.draw_card(sketch, layout.span(layout.new, &bytes), content, look, title);
             if is_uncut {
                 break;
             }
@@ -307,7 +309,7 @@ impl Picture<'_> {
         }
     }
 
-    fn window(&self, sketch: &mut Sketch, window: Range<usize>) {
+    fn draw_window(&self, sketch: &mut Sketch, window: Range<usize>) {
         let layout = &self.layout;
         let frame = layout.span(layout.new, &window).padded(0.0, -sketch.space.small);
         // The words of a chunk do not line up with its bytes, so the frame stays above them.
@@ -360,7 +362,7 @@ impl Picture<'_> {
         format!("sum {before} − {} + {} = {sum}", named(bytes[start - 1]), named(bytes[end - 1]))
     }
 
-    fn uploads(&self, sketch: &mut Sketch, motion: f32) {
+    fn draw_uploads(&self, sketch: &mut Sketch, motion: f32) {
         let wire = self.layout.wire.padded(0.0, sketch.space.small);
         for piece in self.editor.delta.uploads() {
             let lane = self.layout.span(wire, &piece.bytes).top_part(motion * wire.h);
@@ -388,7 +390,7 @@ impl Picture<'_> {
         Some(Text::soft(&format!("{name} {value}")).or(&value).optional())
     }
 
-    fn card(
+    fn draw_card(
         &self,
         sketch: &mut Sketch,
         area: Area,
@@ -425,14 +427,14 @@ impl Picture<'_> {
         }
 
         if !self.has_letters && words.w >= LETTER_WIDTH_PX {
-            phrases(sketch, words.padded(HAIRLINE, 0.0), content.bytes);
+            draw_phrases(sketch, words.padded(HAIRLINE, 0.0), content.bytes);
         }
     }
 }
 
 /// A chunk's text in one piece. A long one is set in pairs of words, so that each pair stands under
 /// its own bytes.
-fn phrases(sketch: &mut Sketch, row: Area, bytes: &[u8]) {
+fn draw_phrases(sketch: &mut Sketch, row: Area, bytes: &[u8]) {
     let words: Vec<_> = bytes.split_inclusive(|byte| *byte == b' ').collect();
     let mut rest = row;
     let words_in_phrase = if bytes.len() > MAX_PHRASE_LENGTH { 2 } else { MAX_PHRASE_LENGTH };

@@ -5,7 +5,7 @@
 //! considered the node dead.
 
 use super::beliefs::{ALIVE, SUSPECT};
-use super::title;
+use super::draw_title;
 use crate::World;
 use crate::trace::phi::{self, MOST_NODES, THRESHOLD};
 use crate::trace::{Belief, OBSERVER};
@@ -50,8 +50,8 @@ pub fn draw(
     verdicts: &[(Micros, Micros)],
 ) -> Option<Point> {
     let area = area.flattened_to(MAX_PANEL_HEIGHT * sketch.em);
-    let Some((member, arrivals)) = phi::watched(world) else {
-        let rest = title(sketch, area, Text::new("Phi accrual"));
+    let Some((member, arrivals)) = phi::watched_member(world) else {
+        let rest = draw_title(sketch, area, Text::new("Phi accrual"));
         let words = format!(
             "Phi is shown for the methods with heartbeats, in clusters of up to {MOST_NODES} \
              nodes."
@@ -86,7 +86,7 @@ pub fn draw(
 
     // The chart leaves a line free for its title, which is drawn here with a shorter fallback.
     let heading = Text::new(&format!("Phi: how strongly {observer} suspects {name}"));
-    title(sketch, area, heading.or(&format!("Phi of {name} at {observer}")));
+    draw_title(sketch, area, heading.or(&format!("Phi of {name} at {observer}")));
     let [chart_area, legend] =
         area.rows(0.0, [Track::rest(), sketch.lines(1).only_if(!spans.is_empty())]);
     let scale = sketch.time_chart(chart_area, &chart);

@@ -4,7 +4,7 @@
 
 use super::beliefs::{self, Focus, entry_style, focus, sample};
 use super::traffic::shown_request;
-use super::{longest_name, short_name, title};
+use super::{draw_title, longest_name, short_name};
 use crate::World;
 use crate::member::Detector;
 use crate::settings::Method;
@@ -55,7 +55,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, area: Area, highlighted: Option<
     } else {
         "a row for each node".into()
     };
-    title(sketch, area.in_row(heading), Text::new(&format!("{noun}: {whose}")).or(noun));
+    draw_title(sketch, area.in_row(heading), Text::new(&format!("{noun}: {whose}")).or(noun));
 
     let looked_at = row.or(column);
     for (place, id) in ids.iter().copied().enumerate() {

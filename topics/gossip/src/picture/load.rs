@@ -1,7 +1,7 @@
 //! The panel "Messages per node": three piles with one dot for each message that a node sends per
 //! second. They compare this run with the theory for SWIM and for all-to-all heartbeats.
 
-use super::title;
+use super::draw_title;
 use crate::World;
 use crate::readouts::load;
 use draw::scene::Token;
@@ -17,8 +17,11 @@ const SWIM_LOAD: usize = 2;
 const DOT_OF_STEP: f32 = 0.4;
 
 pub fn draw(sketch: &mut Sketch, world: &World, area: Area) {
-    let body =
-        title(sketch, area, Text::new("Messages per node and second").or("Messages/s per node"));
+    let body = draw_title(
+        sketch,
+        area,
+        Text::new("Messages per node and second").or("Messages/s per node"),
+    );
     let small_pile = Track::rest().at_least(sketch.space.large);
     let [measured, measured_pile, swim, swim_pile, all_to_all, large_pile] = body.rows(
         sketch.space.tiny,

@@ -147,7 +147,7 @@ fn picks(ring: &Ring) -> Option<Rc<Picks>> {
 }
 
 /// Writes the title of a panel, and returns the rest of the panel.
-fn title(sketch: &mut Sketch, area: Area, text: Text) -> Area {
+fn draw_title(sketch: &mut Sketch, area: Area, text: Text) -> Area {
     let [line, rest] = area.rows(sketch.space.tiny, [sketch.lines(1), Track::rest()]);
     sketch.label(text.bold().small(), Place::left_in(line));
     rest

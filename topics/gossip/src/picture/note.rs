@@ -404,7 +404,7 @@ fn partition_note(world: &World) -> Note {
 }
 
 fn phi_note(world: &World, at: Point) -> Option<Note> {
-    let (member, arrivals) = phi::watched(world)?;
+    let (member, arrivals) = phi::watched_member(world)?;
     let level = arrivals.phi(world.now);
     let name = world.name(member);
     let silence = seconds(arrivals.silence(world.now));

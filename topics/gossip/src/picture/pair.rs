@@ -15,11 +15,11 @@ const MAX_PAIR_WIDTH: Em = Em(30.0);
 
 pub fn is_shown(world: &World, view: &View) -> bool {
     let shows = |part| view.parts.has(part);
-    shows(Extra::Pair) && !shows(Extra::Phi) && phi::watched(world).is_some()
+    shows(Extra::Pair) && !shows(Extra::Phi) && phi::watched_member(world).is_some()
 }
 
 pub fn draw(sketch: &mut Sketch, world: &World) {
-    let Some((member, arrivals)) = phi::watched(world) else { return };
+    let Some((member, arrivals)) = phi::watched_member(world) else { return };
     let Sketch { em, space, .. } = *sketch;
     let gap = Track::fixed(space.medium);
     let node = Track::fixed(NODE * em);

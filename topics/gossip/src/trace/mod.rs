@@ -154,8 +154,8 @@ pub fn observe(world: &mut World, id: NodeId, observation: Observation) {
                 request.flights.extend(flight);
             }
         }
-        Observation::Ack(from, probe) => probes::acked(world, from, probe),
-        Observation::ProbeFailed(target) => probes::failed(world, id, target),
+        Observation::Ack(from, probe) => probes::record_ack(world, from, probe),
+        Observation::ProbeFailed(target) => probes::record_failure(world, id, target),
         Observation::Counters => phi::record_arrivals(world),
     }
 }

@@ -43,7 +43,7 @@ impl Arrivals {
 }
 
 /// The member whose phi is shown, and its heartbeats. `None` if there are no heartbeats on record.
-pub fn watched(world: &World) -> Option<(NodeId, &Arrivals)> {
+pub fn watched_member(world: &World) -> Option<(NodeId, &Arrivals)> {
     // The observer does not watch itself.
     let member = world.record.tracked.subject.max(OBSERVER + 1);
     let arrivals = world.record.trace.arrivals.get(usize::from(member))?;

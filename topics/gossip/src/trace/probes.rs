@@ -175,11 +175,11 @@ pub fn sent(world: &mut World, (from, to): (NodeId, NodeId), probe: Probe, direc
     }
 }
 
-pub fn acked(world: &mut World, from: NodeId, probe: Probe) {
+pub fn record_ack(world: &mut World, from: NodeId, probe: Probe) {
     close(world, direct(probe), Outcome::Acked(probe.is_indirect.then_some(from)));
 }
 
-pub fn failed(world: &mut World, origin: NodeId, target: NodeId) {
+pub fn record_failure(world: &mut World, origin: NodeId, target: NodeId) {
     let mut probes = world.record.trace.probes.open.iter().map(|trail| trail.probe);
     let Some(probe) = probes.find(|probe| (probe.origin, probe.target) == (origin, target)) else {
         return;

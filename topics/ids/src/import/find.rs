@@ -15,7 +15,7 @@ use parsers::records::{Field, Guess, Sample, names};
 const PRIMARY_ID_NAMES: [&str; 3] = ["id", "_id", "id_str"];
 
 /// Reads an id as programs print it: `ObjectId('…')`, `0x…`, or after a type, as in `user_…`.
-fn wrapped(text: &str) -> Option<Id> {
+fn read_wrapped_id(text: &str) -> Option<Id> {
     let is_name = |name: &str| {
         name.chars().all(|letter| letter.is_ascii_alphabetic() || " .:_".contains(letter))
     };
@@ -36,7 +36,7 @@ pub fn read(text: &str) -> Result<Id, &'static str> {
     let text = text.strip_suffix([',', ';']).unwrap_or(text);
     if !text.starts_with("https://") && !text.starts_with("http://") {
         return Id::parse(text.strip_prefix('\'').unwrap_or(text))
-            .or_else(|why| wrapped(text).ok_or(why));
+            .or_else(|why| read_wrapped_id(text).ok_or(why));
     }
     let path = text.split(['?', '#']).next().unwrap_or(text).trim_end_matches('/');
 
@@ -68,7 +68,7 @@ pub fn long_values(line: &str) -> impl Iterator<Item = &str> {
 }
 
 /// The value in a line such as `_id: ObjectId('…')`.
-pub fn labelled(line: &str) -> Option<&str> {
+pub fn labelled_value(line: &str) -> Option<&str> {
     let (name, value) = line.split_once(':')?;
     if name.trim().trim_matches('"') == "_id" { value.split(',').next() } else { None }
 }

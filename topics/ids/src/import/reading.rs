@@ -111,7 +111,7 @@ pub fn read(text: &Text) -> Result<Reading, String> {
     let is_structured = format.is_json() || format.is_printed();
     let source = if is_one_line || find::is_numbered(&sample) {
         Source::Anywhere
-    } else if !is_structured && lines.iter().any(|line| find::labelled(line).is_some()) {
+    } else if !is_structured && lines.iter().any(|line| find::labelled_value(line).is_some()) {
         Source::Labelled
     } else if guess.value.is_none() && is_structured {
         return Err(NO_IDS.into());
@@ -216,7 +216,7 @@ impl Rows for IdReader {
                 // Every value is read, even after an error. The first error is returned.
                 find::long_values(text).map(push_slice).reduce(Result::and).unwrap_or(Ok(()))
             }
-            Source::Labelled => find::labelled(text).map_or(Ok(()), push_slice),
+            Source::Labelled => find::labelled_value(text).map_or(Ok(()), push_slice),
             Source::List if text.is_empty() || records::is_decoration(text) => Ok(()),
             Source::List => match long_ids(text)[..] {
                 [] => push_slice(text),

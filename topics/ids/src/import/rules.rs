@@ -21,7 +21,7 @@ pub struct Ids {
 }
 
 pub const RULES: &[Rule<Ids>] =
-    &[rounded, incomplete, jump, order, duplicates, version_1, times, epoch, counter];
+    &[rounded_ids, incomplete, jump, order, duplicates, version_1, times, epoch, counter];
 
 /// Makes a finding of a caption. Its first sentence becomes the head, and the rest the reason.
 fn from_caption(rank: Rank, words: String) -> Finding {
@@ -67,7 +67,7 @@ fn duplicates(Ids { pasted, cells, gap, .. }: &Ids) -> Option<Finding> {
     )
 }
 
-fn rounded(ids: &Ids) -> Option<Finding> {
+fn rounded_ids(ids: &Ids) -> Option<Finding> {
     Some(
         from_caption(Rank::Risk, ids.pasted.signs_of_rounding()?)
             .remedy("Export long ids as text.")

@@ -51,7 +51,11 @@ fn x_of(row: Area, bits: u32) -> f32 {
 }
 
 /// The settings after a drag, or `None` if it begins at no border.
-pub fn dragged(world: &World, view: &View, Drag { from, to }: Drag) -> Option<Settings> {
+pub fn settings_after_drag(
+    world: &World,
+    view: &View,
+    Drag { from, to }: Drag,
+) -> Option<Settings> {
     let [from, to] = [from, to].map(Point::from);
     let sketch = Sketch::new(view);
     let mut settings = world.settings.clone();
@@ -104,7 +108,7 @@ impl Strokes<World> for Borders {
         view: &View,
         point: (f32, f32),
     ) -> Option<Gesture> {
-        dragged(world, view, Drag { from: point, to: point }).map(|_| Gesture::Drag)
+        settings_after_drag(world, view, Drag { from: point, to: point }).map(|_| Gesture::Drag)
     }
 
     fn stroke(
@@ -116,7 +120,7 @@ impl Strokes<World> for Borders {
         to: (f32, f32),
     ) -> Result<Drawn<Action>, &'static str> {
         let old = &world.settings;
-        let new = dragged(world, view, Drag { from, to }).ok_or("")?;
+        let new = settings_after_drag(world, view, Drag { from, to }).ok_or("")?;
         let widths = [
             (Setting::Width, old.width, new.width),
             (Setting::MachineBits, old.machine_bits, new.machine_bits),

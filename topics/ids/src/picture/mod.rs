@@ -86,7 +86,7 @@ impl Drawing for World {
 
     fn scene(&self, at: Micros, view: &View, _view_cache: &mut ()) -> Scene {
         let sketch = Sketch::new(view);
-        let dragged = view.drag.and_then(|drag| borders::dragged(self, view, drag));
+        let dragged = view.drag.and_then(|drag| borders::settings_after_drag(self, view, drag));
         let mut bands = Bands::new(&sketch, self, view);
         let is_empty = self.ledger.answers.is_empty();
         let has_recipe =

@@ -89,7 +89,7 @@ impl Strokes<World> for Pointer {
 
         let layout = Layout::new(&sketch, world, view);
         let (from, to) = places(scenario, &layout, Drag { from, to }).ok_or(NO_MESSAGE)?;
-        let steps = moves::moved(scenario, from, to);
+        let steps = moves::steps_after_move(scenario, from, to);
         if steps == scenario.taken() {
             return Err(if from == to {
                 NO_MESSAGE

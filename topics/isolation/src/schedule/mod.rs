@@ -20,7 +20,7 @@ mod transcript;
 
 pub use anomaly::{Anomaly, Finding};
 pub use names::Names;
-pub use reader::{read, reordered};
+pub use reader::{read, reorder_text};
 pub use run::{Beat, Outcome, Run, Transaction};
 pub use script::{clauses, script, sql};
 pub use transcript::fit;

@@ -2,7 +2,7 @@
 //! uses for them.
 
 use super::SESSIONS;
-use super::tokens::shortened;
+use super::tokens::shorten_name;
 use crate::model::Id;
 use crate::model::sql::{Datum, Schema};
 
@@ -61,7 +61,7 @@ impl Names {
     /// The values of the shown columns.
     pub fn content(&self, row: &[Datum]) -> String {
         let cells = self.shown.iter().filter_map(|column| row.get(*column));
-        let values: Vec<String> = cells.map(|cell| shortened(&cell.to_string())).collect();
+        let values: Vec<String> = cells.map(|cell| shorten_name(&cell.to_string())).collect();
         values.join(", ")
     }
 
@@ -71,7 +71,7 @@ impl Names {
             return None;
         }
         let key = self.schema.texts.get(usize::try_from(id).ok()?)?;
-        Some(shortened(&key.to_string()))
+        Some(shorten_name(&key.to_string()))
     }
 
     pub fn has_name(&self, id: Id) -> bool {

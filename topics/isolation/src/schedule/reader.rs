@@ -11,7 +11,7 @@
 
 use super::grammar::{Parser, Setting};
 use super::setup::Setup;
-use super::tokens::{Tokens, shortened};
+use super::tokens::{Tokens, shorten_name};
 use super::transcript::{Label, Piece, Transcript, leading};
 use super::{Command, SESSIONS, Schedule, Step, letter};
 use crate::model::{Level, Session};
@@ -74,14 +74,14 @@ pub fn read(text: &str) -> Schedule {
     }
     let mut schedule = reader.schedule;
     reader.setup.finish(&mut schedule);
-    for (line, fault) in faults.into_iter().map(|fault| located(text, fault)) {
+    for (line, fault) in faults.into_iter().map(|fault| locate_in_line(text, fault)) {
         schedule.add_fault(line, fault);
     }
     schedule
 }
 
 /// Turns a fault with offsets in the whole text into its line number and offsets in that line.
-fn located(text: &str, fault: ParseError) -> (usize, ParseError) {
+fn locate_in_line(text: &str, fault: ParseError) -> (usize, ParseError) {
     let before = text.get(..fault.from).unwrap_or(text);
     let start = before.rfind('\n').map_or(0, |end| end + 1);
     let line = text.get(start..).and_then(|rest| rest.lines().next()).unwrap_or("");
@@ -97,7 +97,7 @@ fn located(text: &str, fault: ParseError) -> (usize, ParseError) {
 
 /// The text with its steps in the order of these sessions. `None` unless that has each step exactly
 /// once.
-pub fn reordered(text: &str, schedule: &Schedule, order: &[Session]) -> Option<String> {
+pub fn reorder_text(text: &str, schedule: &Schedule, order: &[Session]) -> Option<String> {
     let mut left: Vec<_> = schedule.steps.iter().collect();
     let mut order = order.iter();
     let mut lines = Vec::new();
@@ -142,14 +142,14 @@ impl Reader {
                 self.sessions.iter().position(|state| state.label.as_ref() == Some(&label))
             && names.roles[session].is_empty()
         {
-            names.roles[session] = shortened(role.trim());
+            names.roles[session] = shorten_name(role.trim());
         }
 
         if let Some(rest) = remark.strip_prefix("row ")
             && let Some((id, name)) = rest.split_once(": ")
             && let Ok(id) = id.parse()
         {
-            names.rows.push((id, shortened(name)));
+            names.rows.push((id, shorten_name(name)));
         }
     }
 
@@ -208,7 +208,7 @@ impl Reader {
             place.filter(is_free).ok_or("there are three sessions; call them A, B and C")?;
         self.sessions[place].label = label.cloned();
         if let Some(Label::Name(name)) = label {
-            self.schedule.names.roles[place] = capitalised(&shortened(name));
+            self.schedule.names.roles[place] = capitalised(&shorten_name(name));
         }
         Ok(Some(place as Session))
     }

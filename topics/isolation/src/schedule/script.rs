@@ -6,7 +6,7 @@ use super::{Command, Names, Outcome, Product, Run, Schedule, letter};
 use crate::model::sql::{Column, Datum, Expression, Kind, Operator, Query, Schema, Verb};
 use crate::model::{IfLocked, Level, Mode};
 
-fn listed(items: impl Iterator<Item = String>) -> String {
+fn join_with_commas(items: impl Iterator<Item = String>) -> String {
     let items: Vec<String> = items.collect();
     items.join(", ")
 }
@@ -79,16 +79,17 @@ fn leading_clauses(query: &Query, names: &Names) -> Vec<String> {
             let each = assignments.iter().map(|(column, value)| {
                 format!("{} = {}", schema.name(*column), sql(value, schema))
             });
-            vec![format!("UPDATE {table}"), format!("SET {}", listed(each))]
+            vec![format!("UPDATE {table}"), format!("SET {}", join_with_commas(each))]
         }
         Verb::Insert(rows) => {
             let cell = |(column, value): (usize, &Expression)| {
                 let wants_next_serial = schema.serial == Some(column) && *value == Expression::NULL;
                 if wants_next_serial { "DEFAULT".into() } else { sql(value, schema) }
             };
-            let each =
-                rows.iter().map(|row| format!("({})", listed(row.iter().enumerate().map(cell))));
-            vec![format!("INSERT INTO {table}"), format!("VALUES {}", listed(each))]
+            let each = rows
+                .iter()
+                .map(|row| format!("({})", join_with_commas(row.iter().enumerate().map(cell))));
+            vec![format!("INSERT INTO {table}"), format!("VALUES {}", join_with_commas(each))]
         }
         Verb::Delete => vec![format!("DELETE FROM {table}")],
         Verb::Read | Verb::Lock(..) if query.output.is_empty() => {
@@ -101,7 +102,7 @@ fn leading_clauses(query: &Query, names: &Names) -> Vec<String> {
 }
 
 fn output_list(query: &Query, schema: &Schema) -> String {
-    listed(query.output.iter().map(|item| sql(item, schema)))
+    join_with_commas(query.output.iter().map(|item| sql(item, schema)))
 }
 
 /// `ORDER BY … LIMIT …`, as far as the query has them.
@@ -218,13 +219,14 @@ fn setup(schedule: &Schedule, product: Product) -> Vec<String> {
         format!("{} {}{serial}{rule}", column.name, type_name(column.kind, product))
     };
     let checks = schema.checks.iter().map(|check| format!("CHECK ({})", sql(check, schema)));
-    let definitions = listed(schema.columns.iter().enumerate().map(definition).chain(checks));
+    let definitions =
+        join_with_commas(schema.columns.iter().enumerate().map(definition).chain(checks));
     let has_counter = product == Product::MariaDb && schema.serial.is_some();
     let option = if has_counter { format!(" AUTO_INCREMENT = {next}") } else { String::new() };
 
     let mut statements = vec![format!("CREATE TABLE {table} ({definitions}){option};")];
     for (_, cells) in &schedule.rows {
-        let values = listed(cells.iter().map(literal));
+        let values = join_with_commas(cells.iter().map(literal));
         statements.push(format!("INSERT INTO {table} VALUES ({values});"));
     }
     statements

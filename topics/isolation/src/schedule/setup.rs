@@ -4,7 +4,7 @@
 
 use super::grammar::Parser;
 use super::numbering::Numbering;
-use super::tokens::shortened;
+use super::tokens::shorten_name;
 use super::transcript::{Label, Piece};
 use super::{Command, Index, Names, Schedule, Step};
 use crate::model::sql::{Expression, Kind, Query, Record, Schema, Verb};
@@ -95,7 +95,7 @@ impl Setup {
         let comment = piece.comments.join(",");
         // A comment names the rows, separated by commas.
         let has_names = !comment.is_empty() && comment.split(',').count() == query.inserted().len();
-        let mut row_names = comment.split(',').map(|name| shortened(name.trim()));
+        let mut row_names = comment.split(',').map(|name| shorten_name(name.trim()));
 
         for values in query.inserted() {
             if values.iter().any(Expression::has_variable) {
@@ -167,7 +167,7 @@ impl Setup {
         for ((id, cells), name) in self.rows {
             let id = schema.key.and_then(|key| schema.id(cells.get(key)?)).unwrap_or(id);
             let title_cell = title.and_then(|title| cells.get(title));
-            if let Some(name) = name.or_else(|| Some(shortened(&title_cell?.to_string()))) {
+            if let Some(name) = name.or_else(|| Some(shorten_name(&title_cell?.to_string()))) {
                 names.rows.push((id, name));
             }
             let position = schedule.rows.partition_point(|(other, _)| *other < id);

@@ -137,13 +137,13 @@ impl<'a> Tokens<'a> {
     pub fn expected(&self, what: &str) -> ParseError {
         self.fault(&match self.peek() {
             "" => format!("the line ends too early; go on with {what}"),
-            found => format!("“{}” is not understood here; write {what}", shortened(found)),
+            found => format!("“{}” is not understood here; write {what}", shorten_name(found)),
         })
     }
 }
 
 /// The beginning of a name that is too long for a message or a label.
-pub fn shortened(name: &str) -> String {
+pub fn shorten_name(name: &str) -> String {
     const MOST_LETTERS: usize = 30;
     name.chars().filter(|letter| !letter.is_control()).take(MOST_LETTERS).collect()
 }

@@ -19,7 +19,7 @@ pub fn touchable(cell: Area) -> Area {
 }
 
 /// A plus on a disc.
-pub fn plus(sketch: &mut Sketch, centre: Point, colour: Token) {
+pub fn draw_plus(sketch: &mut Sketch, centre: Point, colour: Token) {
     let radius = PLUS_RADIUS * sketch.em;
     sketch.circle(centre, radius, Style::filled(colour));
     let face = Area::of_disc(centre, radius / 2.0);
@@ -31,7 +31,7 @@ pub fn plus(sketch: &mut Sketch, centre: Point, colour: Token) {
 }
 
 /// The buttons of one step, at the right end of a row. Returns the rest of the row.
-pub fn of_step(sketch: &mut Sketch, mut row: Area, leg: &Leg) -> Area {
+pub fn draw_for_step(sketch: &mut Sketch, mut row: Area, leg: &Leg) -> Area {
     let is_phone = sketch.size == Size::Phone;
     for change in Change::ALL.into_iter().rev() {
         let button = change.button(leg);

@@ -15,7 +15,7 @@ const MOST_LETTERS: usize = 22;
 const INVISIBLE: f64 = 0.01;
 
 /// A step with its count, such as “20 reads from an SSD” or “3 × db”.
-fn counted(setup: &Setup, leg: &Leg) -> String {
+fn step_with_count(setup: &Setup, leg: &Leg) -> String {
     match leg.plain_trip() {
         Some(trip) => trip.counted(&number(leg.count)),
         None => format!("{} × {}", number(leg.count), setup.short_label(&leg.label, MOST_LETTERS)),
@@ -43,7 +43,7 @@ pub fn answer(world: &World) -> Option<[String; 2]> {
         Some(leg) => {
             format!(
                 "Now {}{}",
-                counted(setup, leg),
+                step_with_count(setup, leg),
                 if leg.is_parallel() { " at once." } else { "." }
             )
         }
@@ -51,7 +51,7 @@ pub fn answer(world: &World) -> Option<[String; 2]> {
             let is_gone = |leg: &&Leg| {
                 setup.text.lines().nth(leg.line) != previous.text.lines().nth(leg.line)
             };
-            format!("Dropped: {}.", counted(previous, previous.legs.iter().find(is_gone)?))
+            format!("Dropped: {}.", step_with_count(previous, previous.legs.iter().find(is_gone)?))
         }
     };
     Some([change, effect(previous, setup)])

@@ -2,7 +2,7 @@
 //! along the table's axis to zoom it. Both change settings.
 
 use super::journey::Journey;
-use super::lens::{Lens, user_badge};
+use super::lens::{Lens, draw_user_badge};
 use super::table::Table;
 use super::{Form, Frame, stations};
 use crate::settings::{Action, Pictures, Setting, Settings, User};
@@ -55,7 +55,7 @@ pub(super) fn draw_drag(sketch: &mut Sketch, journey: &Journey, frame: Frame) {
                 .outlined(Token::Blue, THIN),
         );
     }
-    user_badge(sketch, sketch.disc_inside(drag.to.into(), radius), radius);
+    draw_user_badge(sketch, sketch.disc_inside(drag.to.into(), radius), radius);
     let city = Area::of_disc(globe.city(nearest.label()), radius);
     sketch.label(Text::tag(nearest.label(), Look::Solid(Token::Blue)), Place::above(city));
 }

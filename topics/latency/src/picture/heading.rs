@@ -18,7 +18,7 @@ fn has_buttons(frame: Frame) -> bool {
 
 /// The step whose buttons are shown: the one that the reader has pressed, or else the one that they
 /// changed last.
-pub fn selected(frame: Frame<'_>) -> Option<&Leg> {
+pub fn selected_leg(frame: Frame<'_>) -> Option<&Leg> {
     let followed =
         frame.world.setup.legs.iter().find(|leg| frame.view.follow == Some(step(leg.line)));
     if has_buttons(frame) { followed.or(frame.world.edited_leg()) } else { None }
@@ -27,7 +27,7 @@ pub fn selected(frame: Frame<'_>) -> Option<&Leg> {
 pub fn draw(sketch: &mut Sketch, mut head: Area, frame: Frame) {
     let world = frame.world;
     let is_phone = sketch.size == Size::Phone;
-    let selected = selected(frame);
+    let selected = selected_leg(frame);
     if has_buttons(frame)
         && !matches!(frame.form(), Form::Table | Form::Named)
         && (selected.is_none() || head.w >= ALL_BUTTONS_FROM * sketch.em)
@@ -48,7 +48,7 @@ pub fn draw(sketch: &mut Sketch, mut head: Area, frame: Frame) {
     }
 
     if let Some(leg) = selected {
-        head = buttons::of_step(sketch, head, leg);
+        head = buttons::draw_for_step(sketch, head, leg);
     }
 
     if world.setup.path.varies() && is_phone && world.is_journey() {

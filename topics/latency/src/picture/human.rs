@@ -71,18 +71,18 @@ pub fn draw(sketch: &mut Sketch, area: Area, journey: &Journey, frame: Frame) {
         // On this scale, the number of nanoseconds is the number of seconds.
         let seconds = ns as f32;
         if seconds < 2.0 * MINUTE {
-            stopwatch(sketch, icon, passed / MINUTE, colour);
+            draw_stopwatch(sketch, icon, passed / MINUTE, colour);
         } else if seconds < 2.0 * HOUR {
-            stopwatch(sketch, icon, passed / HOUR, colour);
+            draw_stopwatch(sketch, icon, passed / HOUR, colour);
         } else if seconds < DAYS_OF_WEEK as f32 * DAY {
-            week(sketch, icon.fitted(2.8), passed / DAY, colour);
+            draw_week(sketch, icon.fitted(2.8), passed / DAY, colour);
         } else if seconds < DAYS_OF_YEAR * DAY {
             let days = Squares::filling(icon.scaled(0.7), seconds / DAY);
             days.draw(sketch, passed / DAY, colour.into());
         } else {
             // Years need height, so they also use the title's row if that is free.
             let area = if room.x > title_ends { room.union(room.in_row(head)) } else { room };
-            years(sketch, area, passed / DAY, colour);
+            draw_years(sketch, area, passed / DAY, colour);
             if sketch.size != Size::Phone {
                 text = text.then(Text::soft("(a dot a day)").optional());
             }
@@ -93,7 +93,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, journey: &Journey, frame: Frame) {
 }
 
 /// A stopwatch whose hand has made this many turns. The face is tinted after the first.
-fn stopwatch(sketch: &mut Sketch, area: Area, turns: f32, colour: Token) {
+fn draw_stopwatch(sketch: &mut Sketch, area: Area, turns: f32, colour: Token) {
     let radius = 0.42 * area.shorter_side();
     let centre = area.middle().down(0.15 * radius);
     sketch.rect(
@@ -109,7 +109,7 @@ fn stopwatch(sketch: &mut Sketch, area: Area, turns: f32, colour: Token) {
 }
 
 /// A calendar page of seven days, of which `days` are filled.
-fn week(sketch: &mut Sketch, area: Area, days: f32, colour: Token) {
+fn draw_week(sketch: &mut Sketch, area: Area, days: f32, colour: Token) {
     let corner = CELL_CORNER * sketch.em;
     sketch.rect(area, corner, Style::filled(Token::Card).outlined(WIRE, HAIRLINE));
     let (binding, page) = area.split_top(0.22 * area.h);
@@ -126,7 +126,7 @@ fn week(sketch: &mut Sketch, area: Area, days: f32, colour: Token) {
 }
 
 /// One block of small squares for each year, with a square for each of the `days`.
-fn years(sketch: &mut Sketch, area: Area, days: f32, colour: Token) {
+fn draw_years(sketch: &mut Sketch, area: Area, days: f32, colour: Token) {
     let area = area.fitted(YEAR_COLUMNS as f32 / ((YEAR_ROWS + 1) * YEARS as u32) as f32);
     for year in 0..YEARS {
         let block = Squares {

@@ -139,7 +139,7 @@ impl<'a> Journey<'a> {
     fn draw_note(&self, sketch: &mut Sketch, frame: Frame, current: &Stop) {
         // The note points at the changed trip, or else at the longer of the two that it compares.
         let answer = change::answer(frame.world);
-        let longer = match stations::compared(self.stations) {
+        let longer = match stations::compared_stations(self.stations) {
             Some((long, ..)) if answer.is_none() => long.role,
             _ => Role::Current,
         };
@@ -207,7 +207,11 @@ fn draw_stop(
         &act,
     );
     if frame.world.is_journey() {
-        buttons::plus(sketch, lens.centre.on_circle(lens.radius, PLUS_TURN), lens.site.colour());
+        buttons::draw_plus(
+            sketch,
+            lens.centre.on_circle(lens.radius, PLUS_TURN),
+            lens.site.colour(),
+        );
     }
 }
 

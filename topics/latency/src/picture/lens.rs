@@ -81,10 +81,10 @@ impl Lens {
         }
 
         let paths = match self.site {
-            Site::Core => self.core(sketch),
-            Site::Datacenter => self.datacenter(sketch),
-            Site::Earth => self.earth(sketch),
-            _ => self.machine(sketch, motion),
+            Site::Core => self.draw_core(sketch),
+            Site::Datacenter => self.draw_datacenter(sketch),
+            Site::Earth => self.draw_earth(sketch),
+            _ => self.draw_machine(sketch, motion),
         };
         sketch.circle(
             self.centre,
@@ -109,7 +109,7 @@ impl Lens {
             Motion::At(share) => {
                 let length = paths[0].point_at(0.0).distance_to(paths[0].point_at(1.0));
                 let reach = (1.0 - (dot + ARROWHEAD_PX) / length.max(1.0)).max(0.5);
-                traveller(sketch, on_round_trip(&paths, share, reach), dot);
+                draw_traveller(sketch, on_round_trip(&paths, share, reach), dot);
             }
             Motion::Blur(share) => {
                 let at = |nth: usize| {
@@ -125,8 +125,8 @@ impl Lens {
     }
 
     /// A chip. If the lens is large enough, it shows the core and its cache.
-    fn core(self, sketch: &mut Sketch) -> [Path; 2] {
-        chip(sketch, self.area(self.centre, 1.05, 1.05), Token::Card);
+    fn draw_core(self, sketch: &mut Sketch) -> [Path; 2] {
+        draw_chip(sketch, self.area(self.centre, 1.05, 1.05), Token::Card);
         if self.radius > CLOSE_RADIUS_PX {
             sketch.gear(self.point(-0.32, 0.0), 0.13 * self.radius, 0.0, Look::Tinted(Token::Soft));
             let cache = self.area(self.point(0.31, 0.0), 0.2, 0.4);
@@ -142,7 +142,7 @@ impl Lens {
 
     /// The processor at the left, and at the right what it waits for: a gear for work, a disk, or a
     /// board of memory or flash chips.
-    fn machine(self, sketch: &mut Sketch, motion: Motion) -> [Path; 2] {
+    fn draw_machine(self, sketch: &mut Sketch, motion: Motion) -> [Path; 2] {
         let colour = self.site.colour();
         let case = Style::filled(tint(colour)).outlined(colour, THIN);
         let device = self.point(0.5, 0.0);
@@ -165,7 +165,7 @@ impl Lens {
         }
 
         let side = if is_drive { 0.24 } else { 0.34 };
-        chip(sketch, self.area(self.origin(), side, side), Token::Soft);
+        draw_chip(sketch, self.area(self.origin(), side, side), Token::Soft);
         sketch.rect(
             self.area(self.origin(), 0.4 * side, 0.4 * side),
             1.0,
@@ -212,7 +212,7 @@ impl Lens {
     }
 
     /// Two rows of racks, and two servers between them.
-    fn datacenter(self, sketch: &mut Sketch) -> [Path; 2] {
+    fn draw_datacenter(self, sketch: &mut Sketch) -> [Path; 2] {
         for right in [-0.55, -0.185, 0.185, 0.55] {
             for down in [-0.48, 0.48] {
                 let rack = self.area(self.point(right, down), 0.25, 0.33);
@@ -234,19 +234,19 @@ impl Lens {
     }
 
     /// The globe, with the user's city and the server in California.
-    fn earth(self, sketch: &mut Sketch) -> [Path; 2] {
+    fn draw_earth(self, sketch: &mut Sketch) -> [Path; 2] {
         sketch.globe(self.globe());
         let home = self.city(self.user.label());
         let server = self.origin();
         let badge = self.user_radius();
-        server_badge(sketch, server, badge);
-        user_badge(sketch, home, badge);
+        draw_server_badge(sketch, server, badge);
+        draw_user_badge(sketch, home, badge);
         round_trip(home.towards(server, badge), server.towards(home, badge), -0.3)
     }
 }
 
 /// A square with three pins on each side.
-fn chip(sketch: &mut Sketch, body: Area, fill: Token) {
+fn draw_chip(sketch: &mut Sketch, body: Area, fill: Token) {
     const PIN: f32 = 0.2;
     let mut pins = Path::default();
     for along in [0.25, 0.5, 0.75] {
@@ -278,16 +278,16 @@ fn on_round_trip([there, back]: &[Path; 2], share: f32, reach: f32) -> Point {
 }
 
 /// The request or the answer on its way.
-pub fn traveller(sketch: &mut Sketch, at: Point, radius: f32) {
+pub fn draw_traveller(sketch: &mut Sketch, at: Point, radius: f32) {
     sketch.circle(at, radius + THIN / 2.0, Style::filled(Token::Ink).outlined(Token::Card, THIN));
 }
 
-pub fn user_badge(sketch: &mut Sketch, at: Point, radius: f32) {
+pub fn draw_user_badge(sketch: &mut Sketch, at: Point, radius: f32) {
     sketch.circle(at, radius, Style::filled(Token::Card).outlined(Token::Blue, MEDIUM));
     sketch.person(at, 1.2 * radius, Token::Blue);
 }
 
-pub fn server_badge(sketch: &mut Sketch, at: Point, radius: f32) {
+pub fn draw_server_badge(sketch: &mut Sketch, at: Point, radius: f32) {
     sketch.circle(at, radius, Style::filled(Token::Card).outlined(Token::Pink, MEDIUM));
     for unit in 0..3 {
         sketch.rect(

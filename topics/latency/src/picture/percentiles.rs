@@ -23,23 +23,23 @@ fn one_call(setup: &Setup) -> Option<&Distribution> {
 }
 
 /// The step in which each call of a fan-out takes the first answer of its replicas.
-fn replicated(setup: &Setup) -> Option<&Leg> {
+fn replica_leg(setup: &Setup) -> Option<&Leg> {
     setup.legs.get(setup.legs.iter().position(|leg| leg.replicas.is_some())? + 1)
 }
 
 /// The parts that get a row. A single part is the whole request, and gets none.
-fn listed<'a>(parts: &'a [&'a Leg]) -> &'a [&'a Leg] {
+fn parts_with_a_row<'a>(parts: &'a [&'a Leg]) -> &'a [&'a Leg] {
     if parts.len() > 1 { parts } else { &[] }
 }
 
 /// The number of rows that `draw` needs.
 pub fn line_count(setup: &Setup, parts: &[&Leg]) -> usize {
     const HEAD_AND_WHOLE: usize = 2;
-    let mut count = HEAD_AND_WHOLE + listed(parts).len();
+    let mut count = HEAD_AND_WHOLE + parts_with_a_row(parts).len();
     if one_call(setup).is_some() {
         count += 1;
     }
-    if replicated(setup).is_some() {
+    if replica_leg(setup).is_some() {
         count += 1;
     }
     count
@@ -54,7 +54,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, world: &World, parts: &[&Leg]) {
 
     // Collect the cells of each row.
     let mut head = vec![Text::soft(""), Text::soft("p50"), Text::soft("p99")];
-    if !listed(parts).is_empty() {
+    if !parts_with_a_row(parts).is_empty() {
         head.push(Text::soft("share of p99").or("of p99"));
     }
     let mut rows = vec![head];
@@ -62,7 +62,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, world: &World, parts: &[&Leg]) {
         rows.push(vec![plain("one call"), plain(&time(call.at(0.5))), plain(&time(call.at(0.99)))]);
     }
     if let Some((leg, row)) =
-        replicated(setup).and_then(|leg| Some((leg, outcome.rows.get(leg.line)?)))
+        replica_leg(setup).and_then(|leg| Some((leg, outcome.rows.get(leg.line)?)))
     {
         let [median, p99] = step_times(row);
         rows.push(
@@ -72,15 +72,15 @@ pub fn draw(sketch: &mut Sketch, area: Area, world: &World, parts: &[&Leg]) {
                 .collect(),
         );
     }
-    for leg in listed(parts) {
+    for leg in parts_with_a_row(parts) {
         let Some(row) = outcome.rows.get(leg.line) else { continue };
         let [median, p99] = part_times(setup, row);
         let share = slow_percent(&outcome, row.slow.took) + "%";
         let text_of = |label: &str| {
             plain(&if sketch.size == Size::Phone {
-                leg.counted(label)
+                leg.label_with_count(label)
             } else {
-                leg.arranged(label)
+                leg.label_with_arrangement(label)
             })
         };
         let name = sketch.clipped_among(&leg.label, &setup.labels(), columns[0].w, &text_of);

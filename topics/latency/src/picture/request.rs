@@ -30,7 +30,7 @@ impl Frame<'_> {
 
 /// Draws what the latest button did, or the warning about a p99 below its median. Returns the room
 /// that is left.
-fn stage_below_remark(sketch: &mut Sketch, frame: Frame) -> Area {
+fn draw_remark(sketch: &mut Sketch, frame: Frame) -> Area {
     let stage = sketch.stage();
     let answer = if frame.form() == Form::Request { change::answer(frame.world) } else { None };
     let remark = match (calls::raised_p99(&frame.world.setup), answer) {
@@ -47,7 +47,7 @@ fn stage_below_remark(sketch: &mut Sketch, frame: Frame) -> Area {
 pub fn scene(frame: Frame) -> Scene {
     let mut sketch = Sketch::new(frame.view);
     let setup = &frame.world.setup;
-    let stage = stage_below_remark(&mut sketch, frame);
+    let stage = draw_remark(&mut sketch, frame);
     if matches!(frame.form(), Form::Bars | Form::Named) {
         waterfall::draw(&mut sketch, stage, frame);
         return sketch.finish();

@@ -28,7 +28,7 @@ const ROWS_BELOW: f32 = 4.0;
 pub fn scene(frame: Frame) -> Scene {
     let mut sketch = Sketch::new(frame.view);
     let (long, short): (Vec<_>, Vec<_>) =
-        flagged(frame).partition(|(_, entry)| entry.ns >= FIRST_ABOVE_NS);
+        flagged_numbers(frame).partition(|(_, entry)| entry.ns >= FIRST_ABOVE_NS);
     let rows_above = if long.is_empty() { 1.0 } else { ROWS_ABOVE };
     let rows = |count: f32| Track::share(count).at_most(MAX_ROW_HEIGHT * sketch.em * count);
     let tracks = [
@@ -61,7 +61,7 @@ pub fn scene(frame: Frame) -> Scene {
 
 /// The numbers that get a flag, with their indices in `NUMBERS`, the shortest first: the L1 cache
 /// and memory as landmarks, those that were asked before, and the current one once it is revealed.
-fn flagged(frame: Frame) -> impl Iterator<Item = (usize, Number)> {
+fn flagged_numbers(frame: Frame) -> impl Iterator<Item = (usize, Number)> {
     let question_index = |number_index: usize| {
         ASKED
             .iter()

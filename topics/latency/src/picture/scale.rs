@@ -18,7 +18,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, frame: Frame, stations: &[Station])
         sketch.space.small,
         [Track::fixed(sketch.space.small), sketch.lines(1), Track::rest()],
     );
-    let Some((long, short, times)) = stations::compared(stations) else {
+    let Some((long, short, times)) = stations::compared_stations(stations) else {
         sketch.rect(field, CARD_CORNER * sketch.em, Style::line(WIRE, HAIRLINE).dashed());
         return sketch.label(
             Text::soft("Two times will be compared here, as squares.").wrapping(),

@@ -2,7 +2,7 @@
 //! its steps, that is a grid of servers, a chain of machines with a cache, or a world map. The user
 //! is at the left or in their city, and a one-line note is at the top.
 
-use super::lens::{round_trip, server_badge, traveller, user_badge};
+use super::lens::{draw_server_badge, draw_traveller, draw_user_badge, round_trip};
 use super::{Extra, Frame};
 use crate::legs::{CALIFORNIA, Leg};
 use crate::model::cities::{City, distance_km, light_ns};
@@ -72,9 +72,9 @@ impl<'a> Scenery<'a> {
     pub fn draw(&self, sketch: &mut Sketch, area: Area, frame: Frame) {
         let [band, area] = area.rows(sketch.space.large, [sketch.note_row(1), Track::rest()]);
         let note = match self {
-            Scenery::Servers(leg) => servers(sketch, area, frame, leg),
-            Scenery::Chain(legs) => chain(sketch, area, frame, legs),
-            Scenery::Map => map(sketch, area.fitted(MAP_WIDTH / MAP_HEIGHT), frame),
+            Scenery::Servers(leg) => draw_servers(sketch, area, frame, leg),
+            Scenery::Chain(legs) => draw_chain(sketch, area, frame, legs),
+            Scenery::Map => draw_map(sketch, area.fitted(MAP_WIDTH / MAP_HEIGHT), frame),
         };
         if let Some((text, target)) = note
             && !frame.is_places_only()
@@ -88,7 +88,7 @@ impl<'a> Scenery<'a> {
 type Note = Option<(Text, Point)>;
 
 /// Draws the user at the left of an area. Returns the point from which their requests leave.
-fn user(sketch: &mut Sketch, area: Area) -> Point {
+fn draw_user(sketch: &mut Sketch, area: Area) -> Point {
     let size = (USER_SIZE * sketch.em).min(area.h);
     sketch.person(area.left_middle().right(size / 2.0), size, Token::Blue);
     area.left_middle().right(size + sketch.space.small)
@@ -136,7 +136,7 @@ impl Server {
 }
 
 /// Draws a fan-out: the user, wired to a grid of servers. Each fills up until it responds.
-fn servers(sketch: &mut Sketch, area: Area, frame: Frame, leg: &Leg) -> Note {
+fn draw_servers(sketch: &mut Sketch, area: Area, frame: Frame, leg: &Leg) -> Note {
     let setup = &frame.world.setup;
     let copies = leg.copies.as_ref()?;
 
@@ -160,7 +160,7 @@ fn servers(sketch: &mut Sketch, area: Area, frame: Frame, leg: &Leg) -> Note {
     let now = frame.progress().map_or(f64::MAX, |share| awaited * f64::from(share));
 
     let [area, caption] = area.rows(sketch.space.tiny, [Track::rest(), sketch.lines(1)]);
-    let start = user(sketch, area);
+    let start = draw_user(sketch, area);
     let servers_area = area.right_part(0.8 * area.w);
     sketch.hit_area(servers_area, step(leg.line), &leg.label);
     let rows = ((drawn as f32 / 4.0).sqrt().round() as usize).max(2);
@@ -231,7 +231,7 @@ fn servers(sketch: &mut Sketch, area: Area, frame: Frame, leg: &Leg) -> Note {
 
 /// Draws machines from left to right, joined by roads with a dot for each of a hundred requests. A
 /// cache narrows the road behind it to its misses.
-fn chain(sketch: &mut Sketch, area: Area, frame: Frame, legs: &[&Leg]) -> Note {
+fn draw_chain(sketch: &mut Sketch, area: Area, frame: Frame, legs: &[&Leg]) -> Note {
     /// The width of the road on which all requests travel, as a share of a machine's height.
     const MAX_ROAD_WIDTH: f32 = 0.5;
     const DOTS_PER_LANE: usize = 20;
@@ -241,7 +241,7 @@ fn chain(sketch: &mut Sketch, area: Area, frame: Frame, legs: &[&Leg]) -> Note {
         sketch.space.small,
         [Track::rest().at_most(MAX_SERVER_SIZE * sketch.em), sketch.lines(2)],
     );
-    let mut start = user(sketch, row);
+    let mut start = draw_user(sketch, row);
     let machines = row.right_part(0.8 * row.w);
     let outcome = frame.world.setup.outcome();
 
@@ -348,7 +348,7 @@ fn paths_on_map(map: Area, start: Point, end: Point, badge: f32) -> Vec<Path> {
 }
 
 /// Draws a world map with arrows for each step between two cities, and a badge on each city.
-fn map(sketch: &mut Sketch, area: Area, frame: Frame) -> Note {
+fn draw_map(sketch: &mut Sketch, area: Area, frame: Frame) -> Note {
     let project =
         |east: f32, north: f32| area.point((east - WEST) / MAP_WIDTH, (NORTH - north) / MAP_HEIGHT);
 
@@ -401,7 +401,7 @@ fn map(sketch: &mut Sketch, area: Area, frame: Frame) -> Note {
         if let Some(share) = frame.progress() {
             let laps = if leg.is_parallel() { 1.0 } else { leg.count as f32 };
             let done = (share * laps).fract() * paths.len() as f32;
-            traveller(
+            draw_traveller(
                 sketch,
                 paths.get(done as usize)?.point_at(done.fract()),
                 MARK_ARM * sketch.em,
@@ -428,7 +428,7 @@ fn map(sketch: &mut Sketch, area: Area, frame: Frame) -> Note {
 
     for (index, city) in cities.iter().enumerate() {
         let disc = Area::of_disc(spot(city), badge);
-        let draw_badge = if index == 0 { user_badge } else { server_badge };
+        let draw_badge = if index == 0 { draw_user_badge } else { draw_server_badge };
         draw_badge(sketch, disc.middle(), badge);
         sketch.keep_clear(disc);
         let is_north = cities.iter().all(|other| other.north <= city.north);

@@ -228,7 +228,7 @@ fn of_request(setup: &Setup, role: Role, is_renamed: bool) -> Station {
 }
 
 /// The longer and the shorter of the two stations that are compared, and the ratio of their times.
-pub fn compared(stations: &[Station]) -> Option<(&Station, &Station, f64)> {
+pub fn compared_stations(stations: &[Station]) -> Option<(&Station, &Station, f64)> {
     let with = |role: Role| stations.iter().find(|station| station.role == role);
     let current = with(Role::Current)?;
     let reference = with(Role::Reference)?;
@@ -245,7 +245,7 @@ pub fn ratio(times: f64) -> String {
 /// The note above the stations. It compares two of them, or else says something about the current
 /// one.
 pub fn note(frame: Frame, stations: &[Station], current: &Station) -> Text {
-    if let Some((long, short, times)) = compared(stations) {
+    if let Some((long, short, times)) = compared_stations(stations) {
         return comparison(frame, stations, long, short, times);
     }
     if current.trip.is_none() {

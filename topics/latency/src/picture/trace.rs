@@ -90,8 +90,8 @@ pub fn draw(sketch: &mut Sketch, area: Area, frame: Frame, parts: &[&Leg]) {
     let now = frame.progress().map_or(f64::MAX, |share| slow_ns * f64::from(share));
     let trace = Trace { frame, parts, names, plot, end, now };
 
-    trace.panel(sketch, typical, Group::Typical);
-    let targets = trace.panel(sketch, slow, Group::Slow);
+    trace.draw_panel(sketch, typical, Group::Typical);
+    let targets = trace.draw_panel(sketch, slow, Group::Slow);
     if !note.is_empty() {
         let cause = Text::note(&request_times::cause(world));
         let slowest = request_times::slowest(world)
@@ -113,7 +113,7 @@ impl Trace<'_> {
     }
 
     /// Draws the average request of a group. Returns a point on the last call of each part.
-    fn panel(&self, sketch: &mut Sketch, area: Area, group: Group) -> Vec<Point> {
+    fn draw_panel(&self, sketch: &mut Sketch, area: Area, group: Group) -> Vec<Point> {
         let world = self.frame.world;
         let outcome = self.frame.world.setup.outcome();
         let [head, body] = area.rows(sketch.space.tiny, [sketch.lines(1), Track::rest()]);
@@ -154,17 +154,18 @@ impl Trace<'_> {
             let name = leg.arranged_label();
             sketch.hit_area(row.inset(sketch.space.tiny), step(leg.line), &name);
             if !self.names.is_empty() {
-                let text_of = |label: &str| Text::soft(&leg.arranged(label)).optional();
+                let text_of =
+                    |label: &str| Text::soft(&leg.label_with_arrangement(label)).optional();
                 let name =
                     sketch.clipped_among(&leg.label, &world.setup.labels(), self.names.w, &text_of);
                 sketch.label(name, Place::right_in(self.names.in_row(row)));
             } else if group == Group::Typical {
-                self.name_beside(sketch, row, leg, self.x(start)..self.x(start + took));
+                self.draw_name_beside(sketch, row, leg, self.x(start)..self.x(start + took));
             }
             let last = if has_lanes(leg) {
-                self.fan_out(sketch, row, leg, start..start + took, group.colour())
+                self.draw_fan_out(sketch, row, leg, start..start + took, group.colour())
             } else {
-                self.series(sketch, row, leg, start..start + took, group.colour())
+                self.draw_series(sketch, row, leg, start..start + took, group.colour())
             };
             targets.push(Point::new(self.x(start + took / 2.0), last.bottom()));
             start += took;
@@ -175,7 +176,7 @@ impl Trace<'_> {
             let ns = if group == Group::Slow { p99_ns } else { median_ns };
             change::draw_baseline(sketch, self.plot.in_row(body), self.x(ns), label, ns);
         }
-        self.budget(sketch, body, (group == Group::Typical).then_some(rest_of_head));
+        self.draw_budget(sketch, body, (group == Group::Typical).then_some(rest_of_head));
         targets
     }
 
@@ -186,7 +187,7 @@ impl Trace<'_> {
     }
 
     /// Writes a part's name after its bars or before them, clear of the budget's line.
-    fn name_beside(&self, sketch: &mut Sketch, row: Area, leg: &Leg, bars: Range<f32>) {
+    fn draw_name_beside(&self, sketch: &mut Sketch, row: Area, leg: &Leg, bars: Range<f32>) {
         let gap = sketch.space.small;
         let line = self.budget_x().unwrap_or(row.right());
 
@@ -194,7 +195,9 @@ impl Trace<'_> {
         let after = [(bars.end, line), (bars.end.max(line), row.right())];
         let before = [(line, bars.start), (row.x, bars.start.min(line))];
         let short = self.frame.world.setup.short_label(&leg.label, SHORT_NAME_LETTERS);
-        for name in [leg.arranged_label(), leg.counted(&leg.label), leg.counted(&short)] {
+        for name in
+            [leg.arranged_label(), leg.label_with_count(&leg.label), leg.label_with_count(&short)]
+        {
             let text = Text::soft(&name).optional();
             let w = sketch.width_of(&text) + 2.0 * gap;
             let fits = |(from, to): &&(f32, f32)| to - from >= w;
@@ -210,7 +213,7 @@ impl Trace<'_> {
     }
 
     /// Draws one call between two times in ns, as far as it has been played.
-    fn call(&self, sketch: &mut Sketch, lane: Area, from: f64, to: f64, ink: Ink) {
+    fn draw_call(&self, sketch: &mut Sketch, lane: Area, from: f64, to: f64, ink: Ink) {
         if from < self.now {
             let width = (self.x(to.min(self.now)) - self.x(from) - THIN).max(HAIRLINE);
             sketch.rect(Area { x: self.x(from), w: width, ..lane }, HAIRLINE, Style::filled(ink));
@@ -218,7 +221,7 @@ impl Trace<'_> {
     }
 
     /// Draws calls behind each other, and returns their lane.
-    fn series(
+    fn draw_series(
         &self,
         sketch: &mut Sketch,
         row: Area,
@@ -232,14 +235,14 @@ impl Trace<'_> {
         let begin_of =
             |call: u32| span.start + (span.end - span.start) * f64::from(call) / f64::from(drawn);
         for call in 0..drawn {
-            self.call(sketch, lane, begin_of(call), begin_of(call + 1), colour.into());
+            self.draw_call(sketch, lane, begin_of(call), begin_of(call + 1), colour.into());
         }
         lane
     }
 
     /// Draws calls that start together, and returns the lane of the one that ends the wait. That
     /// lane is the lowest.
-    fn fan_out(
+    fn draw_fan_out(
         &self,
         sketch: &mut Sketch,
         row: Area,
@@ -259,15 +262,15 @@ impl Trace<'_> {
             // Shuffle the lanes, and spread them over the sorted times of the calls.
             let rank = (index * STRIDE + 1) % others.len() * times.len() / lanes;
             let end = span.start + times.get(rank).copied().unwrap_or(0.0);
-            self.call(sketch, *lane, span.start, end.min(span.end), faded(colour));
+            self.draw_call(sketch, *lane, span.start, end.min(span.end), faded(colour));
         }
-        self.call(sketch, *lowest, span.start, span.end, colour.into());
+        self.draw_call(sketch, *lowest, span.start, span.end, colour.into());
         *lowest
     }
 
     /// Draws the budget across a panel's body. `words` is the room for the share of requests that
     /// keep it.
-    fn budget(&self, sketch: &mut Sketch, body: Area, words: Option<Area>) {
+    fn draw_budget(&self, sketch: &mut Sketch, body: Area, words: Option<Area>) {
         let setup = &self.frame.world.setup;
         let Some((budget, within)) = Budget::of(setup).zip(setup.outcome().within) else { return };
         let colour = budget_colour(setup);

@@ -2,12 +2,12 @@
 //! with buttons is above them, and the budget is a dashed vertical line. If times vary, each step
 //! has two bars: a blue one for a typical request, and an orange one for a slow request.
 
-use super::heading::{self, selected};
+use super::heading::{self, selected_leg};
 use super::rows::bar::draw_attempts;
 use super::stations::two_lines;
 use super::{Extra, Form, Frame, buttons};
 use crate::budget::{Budget, BudgetStatus};
-use crate::captions::shortened;
+use crate::captions::shorten_name;
 use crate::legs::Leg;
 use crate::model::sample::{Outcome, Row, Share};
 use crate::model::show::{exact_time, format_sampled_duration};
@@ -96,7 +96,7 @@ struct Waterfall<'a> {
 }
 
 /// Draws a note on the step that takes most of the time. Returns the room that is left.
-fn area_below_note(sketch: &mut Sketch, area: Area, frame: Frame) -> Area {
+fn draw_note(sketch: &mut Sketch, area: Area, frame: Frame) -> Area {
     let setup = &frame.world.setup;
     let outcome = setup.outcome();
     let slowest = request_times::slowest(frame.world)
@@ -105,7 +105,7 @@ fn area_below_note(sketch: &mut Sketch, area: Area, frame: Frame) -> Area {
         Text::note(&request_times::cause(frame.world))
     } else if let Some((row, line)) = slowest {
         let percent = request_times::slow_percent(&outcome, row.slow.counts);
-        two_lines(&shortened(&line.label), &format!("takes {percent}% of the request’s time."))
+        two_lines(&shorten_name(&line.label), &format!("takes {percent}% of the request’s time."))
     } else {
         Text::note("No single step dominates this request.")
     };
@@ -120,7 +120,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, frame: Frame) {
     let world = frame.world;
     let setup = &frame.world.setup;
     let is_named = frame.form() == Form::Named;
-    let area = if is_named { area_below_note(sketch, area, frame) } else { area };
+    let area = if is_named { draw_note(sketch, area, frame) } else { area };
     let tracks = [
         Track::fixed(PILL_HEIGHT * sketch.em),
         sketch.note_row(2).only_if(frame.form() == Form::Bars),
@@ -157,7 +157,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, frame: Frame) {
 
     let around = enclosing_trip(sketch, setup);
     for (index, leg) in legs.into_iter().enumerate() {
-        waterfall.row(sketch, body.row(index, rows), leg, around, note);
+        waterfall.draw_row(sketch, body.row(index, rows), leg, around, note);
     }
     if !receiver.is_empty() {
         let first = body.row(0, rows);
@@ -169,14 +169,14 @@ pub fn draw(sketch: &mut Sketch, area: Area, frame: Frame) {
 
     let last = body.row(rows - 1, rows);
     if let Some((baseline, label)) = baseline {
-        waterfall.baseline(sketch, last, baseline, label);
+        waterfall.draw_baseline(sketch, last, baseline, label);
     } else if left_out > 0 {
         sketch.label(
             Text::soft(&format!("and {}", count(left_out, "shorter step"))),
             Place::left_in(last),
         );
     }
-    waterfall.budget(sketch, foot);
+    waterfall.draw_budget(sketch, foot);
     if let Some(share) = frame.progress() {
         let now = Point::new(waterfall.x(outcome.p99 * f64::from(share)), plot.y);
         sketch.line_behind_labels(now, now.down(plot.h), Style::line(faded(Token::Ink), HAIRLINE));
@@ -213,7 +213,7 @@ fn longest(frame: Frame<'_>, most: usize) -> Vec<&Leg> {
     let weight = |leg: &Leg| {
         let ns =
             outcome.rows.get(leg.line).map_or(0.0, |row| row.slow.counts.max(row.middle.counts));
-        let is_selected = selected(frame).is_some_and(|selected| selected.line == leg.line);
+        let is_selected = selected_leg(frame).is_some_and(|selected| selected.line == leg.line);
         (frame.view.lit() == Some(step(leg.line)), is_selected, ns, leg.line)
     };
     let weights: Vec<_> = legs.iter().map(weight).collect();
@@ -233,34 +233,41 @@ impl Waterfall<'_> {
 
     /// Draws one step in the style that suits the request. `around` is the `enclosing_trip`, and
     /// `note` is the room for a note on series and parallel, which may be empty.
-    fn row(&self, sketch: &mut Sketch, row: Area, leg: &Leg, around: Option<&Leg>, note: Area) {
+    fn draw_row(
+        &self,
+        sketch: &mut Sketch,
+        row: Area,
+        leg: &Leg,
+        around: Option<&Leg>,
+        note: Area,
+    ) {
         let Frame { world, view, .. } = self.frame;
         let outcome = world.setup.outcome();
         let Some(times) = outcome.rows.get(leg.line) else { return };
         let is_this = |other: Option<&Leg>| other.is_some_and(|other| other.line == leg.line);
 
-        if is_this(selected(self.frame)) && view.lit() != Some(step(leg.line)) {
+        if is_this(selected_leg(self.frame)) && view.lit() != Some(step(leg.line)) {
             sketch.rect(row, row.h / 4.0, Style::filled(Token::Wash));
         }
         let tooltip = format!("{}: {}", leg.name(), median_and_p99(world, leg.line));
         sketch.hit_area(buttons::touchable(row), step(leg.line), &tooltip);
 
         if world.setup.path.varies() {
-            return self.typical_and_slow(sketch, row, leg, times);
+            return self.draw_typical_and_slow(sketch, row, leg, times);
         }
         if self.frame.form() == Form::Named {
-            return self.named_step(sketch, row, leg, times.usual);
+            return self.draw_named_step(sketch, row, leg, times.usual);
         }
         let way_back = around
             .and_then(|trip| outcome.rows.get(trip.line))
             .map_or(0.0, |trip| trip.usual.took / 2.0);
         if is_this(around) {
-            return self.there_and_back(sketch, row, leg, way_back);
+            return self.draw_there_and_back(sketch, row, leg, way_back);
         }
 
         // The way back is drawn last, so the other steps begin that much earlier.
         let timing = Share { start: times.usual.start - way_back, ..times.usual };
-        let bar = self.step(sketch, row, leg, timing);
+        let bar = self.draw_step(sketch, row, leg, timing);
         let noted = world.edited_leg().or(world.setup.legs.iter().find(|leg| leg.count > 1));
         if !note.is_empty() && is_this(noted) {
             let trips =
@@ -285,7 +292,7 @@ impl Waterfall<'_> {
 
     /// Writes the first of the names that fits, and a time: beside a bar, around it, or on it.
     /// `fill` is the bar's colour.
-    fn caption(
+    fn draw_caption(
         &self,
         sketch: &mut Sketch,
         row: Area,
@@ -343,7 +350,7 @@ impl Waterfall<'_> {
     }
 
     /// Draws a step with its caption. Returns its bar.
-    fn step(&self, sketch: &mut Sketch, row: Area, leg: &Leg, share: Share) -> Area {
+    fn draw_step(&self, sketch: &mut Sketch, row: Area, leg: &Leg, share: Share) -> Area {
         let bar = self.bar(sketch, row, share.start, share.took);
         paint(sketch, bar, leg, share, leg.colour());
         let times = number(leg.count);
@@ -375,12 +382,19 @@ impl Waterfall<'_> {
             }
             None => vec![leg.label.clone(), short],
         };
-        self.caption(sketch, row, bar, &names, &time_text, is_awaited(share).then(|| leg.colour()));
+        self.draw_caption(
+            sketch,
+            row,
+            bar,
+            &names,
+            &time_text,
+            is_awaited(share).then(|| leg.colour()),
+        );
         bar
     }
 
     /// Draws a step whose name has room of its own: above the bar, or in the column of the names.
-    fn named_step(&self, sketch: &mut Sketch, row: Area, leg: &Leg, share: Share) {
+    fn draw_named_step(&self, sketch: &mut Sketch, row: Area, leg: &Leg, share: Share) {
         let [room, lane] = if self.names.is_empty() {
             row.rows(0.0, [sketch.lines(1), Track::rest().at_most(ROW * sketch.em)])
         } else {
@@ -408,7 +422,7 @@ impl Waterfall<'_> {
 
     /// Draws the user's round trip as two arrows of `each` ns, at the start and at the end of the
     /// request.
-    fn there_and_back(&self, sketch: &mut Sketch, row: Area, leg: &Leg, each: f64) {
+    fn draw_there_and_back(&self, sketch: &mut Sketch, row: Area, leg: &Leg, each: f64) {
         let total = self.frame.world.setup.outcome().median;
         let time_text = self.frame.time(each);
         let labels = self.frame.world.setup.labels();
@@ -449,7 +463,7 @@ impl Waterfall<'_> {
     }
 
     /// Draws a step's two bars, and its name in the column of the names.
-    fn typical_and_slow(&self, sketch: &mut Sketch, row: Area, leg: &Leg, times: &Row) {
+    fn draw_typical_and_slow(&self, sketch: &mut Sketch, row: Area, leg: &Leg, times: &Row) {
         sketch.line(
             row.bottom_left(),
             row.bottom_right(),
@@ -474,7 +488,7 @@ impl Waterfall<'_> {
         let room = self.names.in_row(row);
         let room = room.split_left((sketch.space.large * leg.depth as f32).min(room.w / 2.0)).1;
         let ink = if leg.is_too_fast { Token::Red } else { Token::Ink };
-        let text_of = |label: &str| Text::new(&leg.counted(label)).small().ink(ink);
+        let text_of = |label: &str| Text::new(&leg.label_with_count(label)).small().ink(ink);
         let name =
             sketch.clipped_among(&leg.label, &self.frame.world.setup.labels(), room.w, &text_of);
         let time_text = if self.frame.has(Extra::SlowTimes) {
@@ -489,7 +503,7 @@ impl Waterfall<'_> {
     }
 
     /// Draws the earlier request as a dashed bar.
-    fn baseline(&self, sketch: &mut Sketch, row: Area, baseline: &Setup, label: &str) {
+    fn draw_baseline(&self, sketch: &mut Sketch, row: Area, baseline: &Setup, label: &str) {
         let world = self.frame.world;
         let outcome = baseline.outcome();
         let bar = self.bar(sketch, row, 0.0, outcome.p99);
@@ -510,14 +524,14 @@ impl Waterfall<'_> {
         };
         let room = self.names.in_row(row);
         if room.is_empty() {
-            return self.caption(sketch, row, bar, &[name.into()], &time_text, None);
+            return self.draw_caption(sketch, row, bar, &[name.into()], &time_text, None);
         }
         let name = sketch.clipped(Text::soft(name), room.w);
         sketch.label(name.then(Text::soft(&time_text).optional()), Place::left_in(room));
     }
 
     /// Draws the budget's line, and its label in `foot`.
-    fn budget(&self, sketch: &mut Sketch, foot: Area) {
+    fn draw_budget(&self, sketch: &mut Sketch, foot: Area) {
         let setup = &self.frame.world.setup;
         let Some((budget, _)) = setup.path.budget else { return };
         let colour = budget_colour(setup);

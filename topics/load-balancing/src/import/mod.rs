@@ -117,7 +117,7 @@ fn read(text: &Text) -> Result<Reading, String> {
     configuration.reject_mistakes(text);
     let title = format!("Your {} {noun} {}", product.name(), shorten(&group.name));
     let imported = Imported::new(title.trim_end(), summary(&fleet), findings)
-        .checked_for(rules::checked(product));
+        .checked_for(rules::checked_faults(product));
     Ok(Reading::Done(imported.playing(fleet, set)))
 }
 

@@ -10,9 +10,9 @@ use parsers::proxy::{Check, Configuration, Group, Product, Server, haproxy_time_
 
 pub const RULES: &[Rule<Configuration>] = &[
     url_as_address,
-    bypassed,
+    unused_upstream,
     tiny_timeout,
-    unchecked,
+    unchecked_servers,
     by_address,
     no_spare,
     one_active,
@@ -23,7 +23,7 @@ const NGINX_MANUAL: &str = "https://nginx.org/en/docs/http/load_balancing.html";
 const HAPROXY_CHECKS: &str = "https://www.haproxy.com/documentation/hapee/latest/service-reliability/health-checking/active-checks/check-HTTP-service/";
 
 /// What the rules have looked for, to tell a user for whom they found nothing.
-pub fn checked(product: Product) -> [&'static str; 4] {
+pub fn checked_faults(product: Product) -> [&'static str; 4] {
     let own =
         if product == Product::Nginx { "unused upstreams" } else { "timeouts without a unit" };
     ["URLs in place of addresses", "groups without health checks", "hashing by address", own]
@@ -56,7 +56,7 @@ fn url_as_address(configuration: &Configuration) -> Option<Finding> {
     with_evidence(servers.filter(is_url).map(|server| server.at), finding)
 }
 
-fn bypassed(configuration: &Configuration) -> Option<Finding> {
+fn unused_upstream(configuration: &Configuration) -> Option<Finding> {
     let finding = Finding::risk("An upstream is defined, but nothing in this text uses it.")
         .check("`nginx -T | grep _pass` shows whether another file names it.")
         .decision(
@@ -81,7 +81,7 @@ fn tiny_timeout(configuration: &Configuration) -> Option<Finding> {
     with_evidence(tiny.map(|directive| directive.at), finding)
 }
 
-fn unchecked(configuration: &Configuration) -> Option<Finding> {
+fn unchecked_servers(configuration: &Configuration) -> Option<Finding> {
     let is_unchecked = |server: &&Server| {
         let is_tracked = server.other_options.iter().any(|option| option == "track");
         matches!(server.check, Check::None | Check::Passive { max_fails: 0, .. })

@@ -54,7 +54,7 @@ pub fn tail(lane: &Lane, server: usize) -> Point {
         Form::Rows if server == 0 && lane.plan.is_note_above => places.job_area.top_middle(),
         Form::Rows => places.card.right_middle(),
         Form::Columns { .. } if lane.plan.is_note_above => {
-            filled(lane, places, lane.system.stations[server].queue.len()).top_middle()
+            filled_area(lane, places, lane.system.stations[server].queue.len()).top_middle()
         }
         Form::Columns { .. } => places.card.bottom_middle(),
     }
@@ -181,7 +181,7 @@ fn draw_mass(sketch: &mut Sketch, room: Area, count: usize, colour: Token) {
 
 /// The part of a column that a queue of this length fills. All columns have one scale, which grows
 /// in steps.
-fn filled(lane: &Lane, places: &ServerPlaces, length: usize) -> Area {
+fn filled_area(lane: &Lane, places: &ServerPlaces, length: usize) -> Area {
     const CAPACITIES: [usize; 7] = [12, 24, 50, 100, 200, 500, 1_000];
     let capacity = CAPACITIES
         .into_iter()
@@ -199,13 +199,13 @@ fn draw_stack(sketch: &mut Sketch, lane: &Lane, server: usize, places: &ServerPl
     const PLATE_GROWTH: f32 = 1.2;
     let track = places.track;
     let station = &lane.system.stations[server];
-    let thickness = filled(lane, places, 1).h;
+    let thickness = filled_area(lane, places, 1).h;
     let style = Style::filled(hue(server));
     if thickness >= THINNEST_PLATE_PX {
         for (index, request) in
             station.queue.iter().enumerate().take((track.h / thickness) as usize + 1)
         {
-            let cell = filled(lane, places, index + 1).top_part(thickness);
+            let cell = filled_area(lane, places, index + 1).top_part(thickness);
             let width = (PLATE_WIDTHS.start + PLATE_GROWTH * lane.share_of(request.work))
                 .min(PLATE_WIDTHS.end);
             let radius = (track.w / 5.0).min(MARK_ARM * sketch.em);
@@ -217,13 +217,13 @@ fn draw_stack(sketch: &mut Sketch, lane: &Lane, server: usize, places: &ServerPl
             }
         }
     } else if !station.queue.is_empty() {
-        let bar = filled(lane, places, station.queue.len()).narrowed_to(FILL * track.w);
+        let bar = filled_area(lane, places, station.queue.len()).narrowed_to(FILL * track.w);
         sketch.rect(bar, CELL_CORNER * sketch.em, style);
     }
 
     if lane.marks_report(server) {
         let open = lane.pool.balancers[0].known[server].connections.max(0) as usize;
-        let reported = filled(lane, places, open.saturating_sub(station.slots()));
+        let reported = filled_area(lane, places, open.saturating_sub(station.slots()));
         sketch.line(reported.top_left(), reported.top_right(), reported_style());
     }
 }
@@ -240,7 +240,7 @@ fn draw_record(sketch: &mut Sketch, lane: &Lane) {
         return;
     }
     let tracks = first.track.union(last.track);
-    let (above, record) = tracks.split_bottom(filled(lane, first, longest).h);
+    let (above, record) = tracks.split_bottom(filled_area(lane, first, longest).h);
     sketch.line(record.top_left(), record.top_right(), Style::line(Token::Ink, HAIRLINE).dashed());
     let number = grouped(longest as i64);
     let text = Text::new(&format!("longest queue so far: {number}"))

@@ -36,8 +36,8 @@ impl Sample<'_> {
         let is_in_name = |sign: char| sign.is_alphanumeric() || "_:.".contains(sign);
         let outer_name = head.trim_end().rsplit(|sign| !is_in_name(sign)).next()?;
         let outer_name = if outer_name.is_empty() { NAMELESS } else { outer_name };
-        let inner_name =
-            quoted(labels).and_then(|(name, after)| Some((name, after.strip_prefix(',')?)));
+        let inner_name = take_quoted_value(labels)
+            .and_then(|(name, after)| Some((name, after.strip_prefix(',')?)));
         let (mut name, mut text) = inner_name.unwrap_or((outer_name, labels));
 
         let mut bound = None;
@@ -70,7 +70,7 @@ impl Sample<'_> {
 }
 
 /// Splits a line that a forum has made of many, at each space after a digit.
-pub fn unjoined(line: &str) -> impl Iterator<Item = &str> {
+pub fn split_joined_lines(line: &str) -> impl Iterator<Item = &str> {
     let mut previous = ' ';
     let is_joined = line.matches("_bucket{").count() > 2;
     line.split(move |sign| {
@@ -81,7 +81,7 @@ pub fn unjoined(line: &str) -> impl Iterator<Item = &str> {
 }
 
 /// Takes one `"value"` off the text.
-fn quoted(text: &str) -> Option<(&str, &str)> {
+fn take_quoted_value(text: &str) -> Option<(&str, &str)> {
     let mut is_escaped = false;
     let (value, rest) = text.trim_start().strip_prefix(QUOTES)?.split_once(|sign| {
         let is_end = QUOTES.contains(&sign) && !is_escaped;
@@ -95,7 +95,7 @@ fn quoted(text: &str) -> Option<(&str, &str)> {
 /// write dots for labels that they leave out.
 fn label(text: &str) -> Option<(&str, &str, &str)> {
     let (name, rest) = text.split_once('=').filter(|(name, _)| !name.contains('}'))?;
-    let (value, rest) = match quoted(rest) {
+    let (value, rest) = match take_quoted_value(rest) {
         Some(value_and_rest) => value_and_rest,
         None => rest.split_at(rest.find([',', '}'])?),
     };

@@ -2,7 +2,7 @@
 //! `_count` lines, grouped by their labels, and any query about it. `rules` diagnoses the result.
 
 use super::buckets::{self, Bucket};
-use super::exposition::{Sample, unjoined};
+use super::exposition::{Sample, split_joined_lines};
 use super::pairs;
 use crate::experiment::P99;
 use crate::model::histogram::Histogram;
@@ -109,8 +109,9 @@ impl Metric {
     pub fn read(text: &Text, name: &str) -> Result<Metric, String> {
         let stem = name.trim_end_matches(SUFFIX);
         let mut sets = BTreeMap::<String, Set>::new();
-        for line in
-            text.lines().flat_map(|line| unjoined(line.text).map(move |part| line.with_text(part)))
+        for line in text
+            .lines()
+            .flat_map(|line| split_joined_lines(line.text).map(move |part| line.with_text(part)))
         {
             // A comment such as `# TYPE checkout_seconds histogram`.
             let words: Vec<&str> = line.text.trim().splitn(4, ' ').collect();

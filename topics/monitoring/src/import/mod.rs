@@ -121,7 +121,7 @@ fn read(text: &Text) -> Result<Reading, String> {
     );
     let imported =
         Imported::new(format!("The histogram of “{name}”"), summary, judge(&metric, rules::RULES))
-            .checked_for(rules::checked(&metric))
+            .checked_for(rules::checkable_faults(&metric))
             .with_totals(&["Labels", "Count", "Reported p99"], rules::totals(&metric));
     Ok(Reading::Done(match metric.combined {
         Some(histogram) => {

@@ -54,7 +54,7 @@ fn changing_buckets(finding: Finding, choice: &str) -> Finding {
 }
 
 /// The faults that the paste has enough facts to be checked for.
-pub fn checked(metric: &Metric) -> impl Iterator<Item = &'static str> {
+pub fn checkable_faults(metric: &Metric) -> impl Iterator<Item = &'static str> {
     let all = [
         (true, "buckets that are not cumulative"),
         (true, "a missing bucket +Inf"),
@@ -73,7 +73,7 @@ pub fn totals(metric: &Metric) -> Vec<Vec<String>> {
     sets.iter()
         .map(|(labels, histogram)| {
             let labels = shortened(labels, MAX_LABELS_LENGTH);
-            vec![labels, figure(histogram.total()), reported(histogram, P99)]
+            vec![labels, figure(histogram.total()), reported_quantile(histogram, P99)]
         })
         .collect()
 }
@@ -186,7 +186,7 @@ fn bounds_too_high(metric: &Metric) -> Option<Finding> {
     };
 
     let bound = figure(*bound);
-    let p99 = reported(histogram, P99);
+    let p99 = reported_quantile(histogram, P99);
     let reason = format!(
         "At least 99% of the values are at most {bound}, so the p99 of {p99} is an artefact."
     );
@@ -241,7 +241,7 @@ fn bucket_too_wide(metric: &Metric) -> Option<Finding> {
 
     let [lower, upper, mean] = [lower, upper, highest_mean].map(figure);
     let name = percentile(metric.quantile);
-    let value = reported(histogram, metric.quantile);
+    let value = reported_quantile(histogram, metric.quantile);
     let finding = Finding::risk(format!(
         "The {name} of {value} is only interpolated, and probably too high."
     ))
@@ -343,7 +343,8 @@ fn estimate(metric: &Metric) -> Option<Finding> {
     if median_is_beyond_bounds {
         return None;
     }
-    let [median, value] = [0.5, metric.quantile].map(|quantile| reported(histogram, quantile));
+    let [median, value] =
+        [0.5, metric.quantile].map(|quantile| reported_quantile(histogram, quantile));
     let name = percentile(metric.quantile);
     let range = true_range(histogram, metric.quantile);
     let head =
@@ -386,7 +387,7 @@ fn percentile(quantile: f64) -> String {
     format!("p{}", figure(100.0 * quantile))
 }
 
-fn reported(histogram: &Histogram, quantile: f64) -> String {
+fn reported_quantile(histogram: &Histogram, quantile: f64) -> String {
     histogram.quantile(quantile).map_or("NaN".into(), figure)
 }
 

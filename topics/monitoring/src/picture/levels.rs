@@ -43,7 +43,7 @@ impl Picture<'_> {
         let side = || Track::fixed((SIDE_WIDTH * self.sketch.em).max(body.w / 9.0));
         let [icons, bars, value] =
             body.columns(self.sketch.space.large, [side(), Track::rest(), side()]);
-        self.sketch.rect(troubled(bars.in_row(rows)), THICK, Style::filled(Token::Wash));
+        self.sketch.rect(area_after_trouble(bars.in_row(rows)), THICK, Style::filled(Token::Wash));
         let rows = rows.rows(self.sketch.space.medium, tracks);
         let first_shown = if shown[HOST] { HOST } else { TIER };
         self.selectable(rows[first_shown], SubjectKind::Host);
@@ -56,7 +56,7 @@ impl Picture<'_> {
 
         let trouble =
             ["a backup runs", "host 3 fails", "no Buy button"][self.settings.trouble as usize];
-        self.label_in_row(Text::name(trouble), axis, troubled(bars).middle().x);
+        self.label_in_row(Text::name(trouble), axis, area_after_trouble(bars).middle().x);
     }
 
     fn draw_measured(&mut self, area: Area, level: usize, has_begun: bool) {
@@ -143,6 +143,6 @@ impl Picture<'_> {
 }
 
 /// The part of a plot after the trouble begins.
-fn troubled(plot: Area) -> Area {
+fn area_after_trouble(plot: Area) -> Area {
     slice(plot, (TROUBLE_BEGINS - 1) as f32 / (MINUTES - 1) as f32, 1.0)
 }

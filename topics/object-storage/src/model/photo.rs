@@ -34,7 +34,7 @@ fn pixel(column: u32, row: u32) -> u8 {
 }
 
 /// The same columns with noise in a patch in their middle.
-pub fn damaged(bytes: &[u8]) -> Vec<u8> {
+pub fn with_noise_patch(bytes: &[u8]) -> Vec<u8> {
     let columns = bytes.len() as u32 / ROWS;
     let is_hit = |index: u32| {
         (index / ROWS).abs_diff(columns / 2).max((index % ROWS).abs_diff(ROWS / 2)) <= DAMAGE_REACH

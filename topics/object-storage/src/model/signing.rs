@@ -21,14 +21,16 @@ impl Grant<'_> {
         let Grant { method, host, key, region, signer, signed_at, valid_seconds } = self;
         let scope =
             [signed_at.get(.."YYYYMMDD".len()).unwrap_or_default(), region, "s3", "aws4_request"];
-        let signer = escaped(signer).replace('/', "%2F");
+        let signer = percent_encode(signer).replace('/', "%2F");
         let query = format!(
             "X-Amz-Algorithm=AWS4-HMAC-SHA256&X-Amz-Credential={signer}%2F{}&\
              X-Amz-Date={signed_at}&X-Amz-Expires={valid_seconds}&X-Amz-SignedHeaders=host",
             scope.join("%2F")
         );
-        let request =
-            format!("{method}\n/{}\n{query}\nhost:{host}\n\nhost\nUNSIGNED-PAYLOAD", escaped(key));
+        let request = format!(
+            "{method}\n/{}\n{query}\nhost:{host}\n\nhost\nUNSIGNED-PAYLOAD",
+            percent_encode(key)
+        );
         let message = format!(
             "AWS4-HMAC-SHA256\n{signed_at}\n{}\n{}",
             scope.join("/"),
@@ -44,7 +46,7 @@ impl Grant<'_> {
     }
 }
 
-fn escaped(key: &str) -> String {
+fn percent_encode(key: &str) -> String {
     let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || b"-._~/".contains(&byte);
     key.bytes()
         .map(|byte| if is_plain(byte) { char::from(byte).into() } else { format!("%{byte:02X}") })

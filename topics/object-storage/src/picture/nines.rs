@@ -3,7 +3,7 @@
 
 use super::{mark_main_subject, pixels};
 use crate::model::durability::nines;
-use crate::store::{FIRE_CHANCE, Store, one_in, rounded};
+use crate::store::{FIRE_CHANCE, Store, format_two_digits, one_in};
 use draw::scene::Token;
 use explainer::words::count;
 use sketch::sizes::CARD_CORNER;
@@ -55,7 +55,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, store: &Store) {
         let mut text = Text::name(&one_in(*chance)).wrapping();
         let adds_a_disk = (1..=code.parity).contains(&index);
         if adds_a_disk {
-            let factor = rounded(store.settings.yearly_chance(dead - 1) / chance);
+            let factor = format_two_digits(store.settings.yearly_chance(dead - 1) / chance);
             text = text.over(Text::soft(&format!("{factor} times rarer")).optional());
         }
         sketch.label(text, Place::right_in(odds.in_row(row)));

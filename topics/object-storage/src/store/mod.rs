@@ -6,7 +6,7 @@ mod odds;
 mod racks;
 
 pub use client::{Answer, SignedLink};
-pub use odds::{FIRE_CHANCE, NUMBERS, Sum, one_in, rounded};
+pub use odds::{FIRE_CHANCE, NUMBERS, Sum, format_two_digits, one_in};
 pub use racks::Flow;
 
 use crate::model::{folder::Folder, object::Object, photo, upload::Upload};

@@ -21,11 +21,11 @@ pub struct Sum {
 
 /// A chance with two significant digits: “1 in 210 million”.
 pub fn one_in(chance: f64) -> String {
-    format!("1 in {}", rounded(1.0 / chance))
+    format!("1 in {}", format_two_digits(1.0 / chance))
 }
 
 /// A number with two significant digits: “210 million”.
-pub fn rounded(number: f64) -> String {
+pub fn format_two_digits(number: f64) -> String {
     const UNITS: [(f64, &str); 5] = [
         (1e18, " quintillion"),
         (1e15, " quadrillion"),

@@ -187,7 +187,7 @@ impl Store {
         let shard =
             shard.ok_or_else(|| format!("rack {number} holds nothing; choose another one"))?;
         let bytes = &mut self.object.shards[shard].bytes;
-        *bytes = bytes.as_deref().map(|bytes| photo::damaged(bytes).into());
+        *bytes = bytes.as_deref().map(|bytes| photo::with_noise_patch(bytes).into());
 
         let stored = self.object.shards.iter().filter(|shard| shard.bytes.is_some());
         let damaged = stored.filter(|shard| !shard.is_intact()).count() as u32;

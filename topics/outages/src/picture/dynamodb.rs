@@ -30,14 +30,14 @@ pub fn draw(sketch: &mut Sketch, replay: &Replay) {
     let queue = replay.place(QUEUE);
     let sent = replay.figures("storage");
 
-    request_streams(sketch, replay, queue, &sent);
-    storage_servers(sketch, replay);
-    metadata_service(sketch, replay);
-    waiting_requests(sketch, replay, queue, share(sent.retries, sent.retries + sent.calls));
+    draw_request_streams(sketch, replay, queue, &sent);
+    draw_storage_servers(sketch, replay);
+    draw_metadata_service(sketch, replay);
+    draw_waiting_requests(sketch, replay, queue, share(sent.retries, sent.retries + sent.calls));
 }
 
 /// The new requests and the retries, on their way into the queue.
-fn request_streams(sketch: &mut Sketch, replay: &Replay, queue: Area, sent: &PartFigures) {
+fn draw_request_streams(sketch: &mut Sketch, replay: &Replay, queue: Area, sent: &PartFigures) {
     let loop_area = replay.place(LOOP);
     let beside_queue = loop_area.in_row(queue);
     let new_corners = [loop_area.top_left(), beside_queue.point(0.0, 0.25), queue.point(0.0, 0.25)];
@@ -65,7 +65,7 @@ fn request_streams(sketch: &mut Sketch, replay: &Replay, queue: Area, sent: &Par
 }
 
 /// A row of servers. The share of them that is drawn as down is the share of requests that fail.
-fn storage_servers(sketch: &mut Sketch, replay: &Replay) {
+fn draw_storage_servers(sketch: &mut Sketch, replay: &Replay) {
     let storage = replay.place(STORAGE);
     replay.part(sketch, storage, "storage");
     let failing = replay.failing("storage", SERVERS);
@@ -75,7 +75,7 @@ fn storage_servers(sketch: &mut Sketch, replay: &Replay) {
     sketch.label(Text::name("Storage servers"), Place::above(storage));
 }
 
-fn metadata_service(sketch: &mut Sketch, replay: &Replay) {
+fn draw_metadata_service(sketch: &mut Sketch, replay: &Replay) {
     let metadata = replay.place(METADATA);
     replay.racks(sketch, metadata, "metadata");
     sketch.label(
@@ -85,7 +85,7 @@ fn metadata_service(sketch: &mut Sketch, replay: &Replay) {
 }
 
 /// The queue with its timeout line, and the note that compares the wait with the timeout.
-fn waiting_requests(sketch: &mut Sketch, replay: &Replay, queue: Area, retry_share: f32) {
+fn draw_waiting_requests(sketch: &mut Sketch, replay: &Replay, queue: Area, retry_share: f32) {
     let option = |key| replay.world.option("metadata", key);
     let wait_when_full = option(Key::Queue) * option(Key::Work) / option(Key::Slots).max(1);
     let wait = replay.world.wait();
@@ -93,7 +93,7 @@ fn waiting_requests(sketch: &mut Sketch, replay: &Replay, queue: Area, retry_sha
 
     sketch.card(queue, CELL_CORNER * sketch.em, Look::Plain);
     let inside = queue.inset(sketch.space.small);
-    queue_dots(sketch, inside, share(wait, wait_when_full), retry_share);
+    draw_queue_dots(sketch, inside, share(wait, wait_when_full), retry_share);
 
     // A request that joins the queue to the left of this line times out before it is served.
     let (too_late, _in_time) = inside.split_right(inside.w * share(timeout, wait_when_full));
@@ -113,7 +113,7 @@ fn waiting_requests(sketch: &mut Sketch, replay: &Replay, queue: Area, retry_sha
 }
 
 /// The dots fill the queue from the right, column by column. Both shares are from 0 to 1.
-fn queue_dots(sketch: &mut Sketch, area: Area, filled_share: f32, retry_share: f32) {
+fn draw_queue_dots(sketch: &mut Sketch, area: Area, filled_share: f32, retry_share: f32) {
     /// The fractions of its multiples spread the retries evenly among the new requests.
     const GOLDEN_RATIO: f32 = 0.618;
 

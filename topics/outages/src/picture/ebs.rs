@@ -92,9 +92,9 @@ pub fn draw(sketch: &mut Sketch, replay: &Replay) {
     let held_by_a = grid.left_part(width_of(usage.for_a));
     let held_by_b = grid.right_part(width_of(usage.for_b));
     for (zone, held) in [(&ZONE_A, held_by_a), (&ZONE_B, held_by_b)] {
-        call_band(sketch, held.in_row(pool), replay.place(zone.disks), zone.colour);
-        users(sketch, replay, zone, pool);
-        disks(sketch, replay, zone);
+        draw_call_band(sketch, held.in_row(pool), replay.place(zone.disks), zone.colour);
+        draw_users(sketch, replay, zone, pool);
+        draw_disks(sketch, replay, zone);
     }
 
     replay.part(sketch, pool, "control");
@@ -103,18 +103,18 @@ pub fn draw(sketch: &mut Sketch, replay: &Replay) {
         Text::name("Control").then(Text::soft(&count(usage.total, "thread"))),
         Place::above(pool.grown(sketch.space.small)),
     );
-    threads(sketch, grid, usage);
-    bulkhead_and_note(sketch, replay, grid, usage);
+    draw_threads(sketch, grid, usage);
+    draw_bulkhead_and_note(sketch, replay, grid, usage);
 }
 
 /// The note says what limits the threads. If that is a bulkhead, its wall is drawn too.
-fn bulkhead_and_note(sketch: &mut Sketch, replay: &Replay, grid: Area, usage: Usage) {
+fn draw_bulkhead_and_note(sketch: &mut Sketch, replay: &Replay, grid: Area, usage: Usage) {
     let Usage { for_a, for_b, total } = usage;
     let limit = replay.world.option("control", Key::Pool) as usize;
     let has_bulkhead = (1..total).contains(&limit);
 
     let (text, target) = if has_bulkhead {
-        let foot_of_wall = bulkhead_wall(sketch, grid, limit, total);
+        let foot_of_wall = draw_bulkhead_wall(sketch, grid, limit, total);
         (format!("The bulkhead stops a zone at {}.", count(limit, "thread")), foot_of_wall)
     } else if for_a >= total {
         ("Every thread waits for zone-a.".into(), replay.place(POOL).point(0.42, 1.08))
@@ -128,7 +128,7 @@ fn bulkhead_and_note(sketch: &mut Sketch, replay: &Replay, grid: Area, usage: Us
 }
 
 /// A band that narrows from the threads that wait for a zone down to that zone.
-fn call_band(sketch: &mut Sketch, threads: Area, zone: Area, colour: Token) {
+fn draw_call_band(sketch: &mut Sketch, threads: Area, zone: Area, colour: Token) {
     let lower_end = zone.narrowed_to(threads.w / 4.0);
     let band = Path::at(threads.bottom_left())
         .sweep_upright_to(lower_end.top_left())
@@ -139,7 +139,7 @@ fn call_band(sketch: &mut Sketch, threads: Area, zone: Area, colour: Token) {
 }
 
 /// A zone's users, with their name above them and an arrow down to the pool.
-fn users(sketch: &mut Sketch, replay: &Replay, zone: &Zone, pool: Area) {
+fn draw_users(sketch: &mut Sketch, replay: &Replay, zone: &Zone, pool: Area) {
     let crowd = replay.place(zone.crowd);
     let gap = Area::between(crowd.bottom_left(), pool.top_right()).padded(0.0, sketch.space.small);
     let arrow = crowd.in_row(gap);
@@ -151,7 +151,7 @@ fn users(sketch: &mut Sketch, replay: &Replay, zone: &Zone, pool: Area) {
 }
 
 /// A card with a zone's disks, and its name and state below them.
-fn disks(sketch: &mut Sketch, replay: &Replay, zone: &Zone) {
+fn draw_disks(sketch: &mut Sketch, replay: &Replay, zone: &Zone) {
     let health = replay.world.machines(zone.name).first().map(|machine| machine.health);
     let (state, look) = match health {
         Some(Health::Slow) => ("stuck", Look::Solid(Token::Red)),
@@ -183,7 +183,7 @@ fn cell_of(grid: Area, thread: usize, total: usize) -> Area {
 }
 
 /// Zone-a's threads fill the grid from the left, and zone-b's from the right.
-fn threads(sketch: &mut Sketch, grid: Area, usage: Usage) {
+fn draw_threads(sketch: &mut Sketch, grid: Area, usage: Usage) {
     let corner = CELL_CORNER * sketch.em;
     for thread in 0..usage.total {
         let cell = cell_of(grid, thread, usage.total).scaled(0.86);
@@ -201,7 +201,7 @@ fn threads(sketch: &mut Sketch, grid: Area, usage: Usage) {
 }
 
 /// Draws a wall after the last thread that zone-a may hold. Returns the wall's lower end.
-fn bulkhead_wall(sketch: &mut Sketch, grid: Area, limit: usize, total: usize) -> Point {
+fn draw_bulkhead_wall(sketch: &mut Sketch, grid: Area, limit: usize, total: usize) -> Point {
     let first_beyond = cell_of(grid, limit, total);
     let column = first_beyond.in_row(grid.grown(sketch.space.small));
 

@@ -76,7 +76,7 @@ impl Writes {
 pub fn draw(sketch: &mut Sketch, replay: &Replay) {
     let world = replay.world;
     if sketch.size != Size::Phone {
-        map(sketch, replay.place(MAP));
+        draw_map(sketch, replay.place(MAP));
     }
 
     let west = replay.place(WEST).narrowed_to(MAX_DATABASE_WIDTH * sketch.em);
@@ -86,20 +86,20 @@ pub fn draw(sketch: &mut Sketch, replay: &Replay) {
 
     let east_end = east.point(0.0, CABLE_HEIGHT_SHARE);
     let west_end = west.point(1.0, CABLE_HEIGHT_SHARE);
-    let on_cable = cable(sketch, replay, east_end, west_end);
-    let on_detour = app(sketch, replay, primary);
+    let on_cable = draw_cable(sketch, replay, east_end, west_end);
+    let on_detour = draw_app(sketch, replay, primary);
 
     replay.part(sketch, primary, "database");
     let machines = world.machines("database");
     let sites = [(Region::East, east), (Region::West, west)];
     for (machine, (region, area)) in machines.iter().zip(sites) {
-        database(sketch, area, machine, region, world.primary_region());
+        draw_database(sketch, area, machine, region, world.primary_region());
     }
 
     let writes = Writes::of(world);
-    let bracket = write_dots(sketch, east, west, &writes);
+    let bracket = draw_write_dots(sketch, east, west, &writes);
     if has_failed_over {
-        failover_arrow(sketch, replay, east, west);
+        draw_failover_arrow(sketch, replay, east, west);
     }
     if on_detour.is_some() && writes.only_east > 0 {
         sketch.label(Text::soft("unreplicated").ink(Token::Red), Place::left_of(bracket));
@@ -122,7 +122,7 @@ pub fn draw(sketch: &mut Sketch, replay: &Replay) {
     replay.note(sketch, replay.place(NOTE), &text, Some(target));
 }
 
-fn map(sketch: &mut Sketch, area: Area) {
+fn draw_map(sketch: &mut Sketch, area: Area) {
     let border: Vec<_> =
         UNITED_STATES.iter().map(|(x, y)| (f32::from(*x) / 255.0, f32::from(*y) / 255.0)).collect();
     sketch.path(&Path::in_area(area, &border).close(), Style::filled(Token::Wash));
@@ -130,7 +130,7 @@ fn map(sketch: &mut Sketch, area: Area) {
 
 /// Draws the cable between the coasts: torn, replicating, or idle after the failover. Returns a
 /// point on it.
-fn cable(sketch: &mut Sketch, replay: &Replay, east: Point, west: Point) -> Point {
+fn draw_cable(sketch: &mut Sketch, replay: &Replay, east: Point, west: Point) -> Point {
     let style = Style::line(Token::Soft, 2.0 * MEDIUM);
     if replay.world.is_cut() {
         let cut = replay.place(CUT);
@@ -161,13 +161,13 @@ fn cable(sketch: &mut Sketch, replay: &Replay, east: Point, west: Point) -> Poin
 
 /// Draws the app, its users and its writes. If the writes take the detour to the west, returns a
 /// point on it.
-fn app(sketch: &mut Sketch, replay: &Replay, primary: Area) -> Option<Point> {
+fn draw_app(sketch: &mut Sketch, replay: &Replay, primary: Area) -> Option<Point> {
     let rack = replay.place(APP).fitted(1.1);
     let strength = share(replay.figures("users").answered, MOST_CALLS);
     let has_failed_over = replay.world.primary_region() == Region::West;
 
     let on_detour = if has_failed_over && !replay.world.is_cut() {
-        Some(detour(sketch, replay, rack, primary, strength))
+        Some(draw_detour(sketch, replay, rack, primary, strength))
     } else {
         let route = Path::at(rack.top_middle()).line_to(replay.place(EAST).bottom_middle());
         replay.stream(sketch, &route, if has_failed_over { 0.0 } else { strength }, Token::Blue);
@@ -186,7 +186,13 @@ fn app(sketch: &mut Sketch, replay: &Replay, primary: Area) -> Option<Point> {
 
 /// Draws the writes from the app across the continent, with what that costs. Returns the middle of
 /// their level stretch.
-fn detour(sketch: &mut Sketch, replay: &Replay, app: Area, primary: Area, strength: f32) -> Point {
+fn draw_detour(
+    sketch: &mut Sketch,
+    replay: &Replay,
+    app: Area,
+    primary: Area,
+    strength: f32,
+) -> Point {
     let corner = primary.in_row(app).middle();
     let middle = corner.along(app.middle(), 0.5);
     let corners = [app.left_middle(), corner, primary.bottom_middle()];
@@ -203,7 +209,7 @@ fn detour(sketch: &mut Sketch, replay: &Replay, app: Area, primary: Area, streng
 }
 
 /// An empty drum with its name and role. The old primary keeps a grey crown.
-fn database(
+fn draw_database(
     sketch: &mut Sketch,
     drum: Area,
     machine: &MachineState,
@@ -238,7 +244,7 @@ fn database(
 
 /// Draws the writes in both databases as dots, the oldest at the bottom. A ring is a write that
 /// only the other database has. Returns the area of the bracket beside the unreplicated writes.
-fn write_dots(sketch: &mut Sketch, east: Area, west: Area, writes: &Writes) -> Area {
+fn draw_write_dots(sketch: &mut Sketch, east: Area, west: Area, writes: &Writes) -> Area {
     let total = writes.on_both + writes.only_east + writes.only_west;
     let writes_per_dot = total.div_ceil((ROWS * COLUMNS) as u64).max(FEWEST_WRITES_PER_DOT);
     let dots_for = |writes: u64| (writes / writes_per_dot) as usize;
@@ -283,7 +289,7 @@ fn cell_of(drum: Area, dot: usize) -> Area {
 }
 
 /// A dashed arrow that arches from the old primary to the new one.
-fn failover_arrow(sketch: &mut Sketch, replay: &Replay, east: Area, west: Area) {
+fn draw_failover_arrow(sketch: &mut Sketch, replay: &Replay, east: Area, west: Area) {
     let from = east.point(0.22, -0.08);
     let to = west.point(0.78, -0.08);
     let top = replay.area.top_middle();

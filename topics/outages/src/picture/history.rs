@@ -26,8 +26,8 @@ pub fn draw(sketch: &mut Sketch, area: Area, world: &World) {
     let now = world.run.engine().now();
     let scale = TimeScale { plot, from: 0, to: script.length.max(now) };
 
-    legend(sketch, legend_area, world);
-    columns(sketch, &scale, world);
+    draw_legend(sketch, legend_area, world);
+    draw_columns(sketch, &scale, world);
 
     let mut mark_fault = |fault: &Fault, name: &str, colour: Token| {
         if fault.at >= now {
@@ -60,7 +60,7 @@ fn end_of_bar(fault: &Fault, now: Micros) -> Micros {
     duration.map_or(now, |duration| now.min(fault.at + duration))
 }
 
-fn legend(sketch: &mut Sketch, area: Area, world: &World) {
+fn draw_legend(sketch: &mut Sketch, area: Area, world: &World) {
     let title =
         Text::name(if world.incident == Incident::Ebs { "users-b" } else { "Requests" }).small();
     let keys = title
@@ -70,7 +70,7 @@ fn legend(sketch: &mut Sketch, area: Area, world: &World) {
 }
 
 /// The stacked columns, and the time axis below them.
-fn columns(sketch: &mut Sketch, scale: &TimeScale, world: &World) {
+fn draw_columns(sketch: &mut Sketch, scale: &TimeScale, world: &World) {
     let plot = scale.plot;
     let answered = Style::filled(faded(Token::Green));
     let failed = Style::filled(faded(Token::Red));

@@ -34,11 +34,11 @@ pub fn draw(sketch: &mut Sketch, replay: &Replay) {
     let has_west = !replay.world.machines("west-app").is_empty();
     let east = replay.place(if has_west { EAST } else { ONLY_REGION });
     let west = replay.place(WEST);
-    region(sketch, replay, east, "east-lb", "east-app");
+    draw_region(sketch, replay, east, "east-lb", "east-app");
     if has_west {
-        region(sketch, replay, west, "west-lb", "west-app");
+        draw_region(sketch, replay, west, "west-lb", "west-app");
     }
-    televisions(sketch, replay);
+    draw_televisions(sketch, replay);
 
     let is_west_overloaded = replay.figures("west-app").load > WHOLE;
     let is_east_down = replay.is("east-lb", Health::Crashed);
@@ -56,7 +56,7 @@ pub fn draw(sketch: &mut Sketch, replay: &Replay) {
 }
 
 /// The televisions on the right show a cross, in proportion to the requests that fail.
-fn televisions(sketch: &mut Sketch, replay: &Replay) {
+fn draw_televisions(sketch: &mut Sketch, replay: &Replay) {
     let row = replay.place(VIEWERS);
     let failing = replay.failing("viewers", TELEVISIONS);
     sketch.rect(replay.place(AUDIENCE), CARD_CORNER * sketch.em, Style::filled(Token::Wash));
@@ -78,7 +78,7 @@ fn televisions(sketch: &mut Sketch, replay: &Replay) {
 }
 
 /// One region, and the requests that flow into it. `balancer` and `app` are names in the design.
-fn region(sketch: &mut Sketch, replay: &Replay, panel: Area, balancer: &str, app: &str) {
+fn draw_region(sketch: &mut Sketch, replay: &Replay, panel: Area, balancer: &str, app: &str) {
     let below_audience = panel.in_row(replay.place(AUDIENCE)).bottom_middle();
     let route = Path::at(below_audience).line_to(panel.top_middle());
     replay.stream(sketch, &route, share(replay.figures(balancer).calls, MOST_CALLS), Token::Blue);
@@ -101,7 +101,7 @@ fn region(sketch: &mut Sketch, replay: &Replay, panel: Area, balancer: &str, app
         sketch.wire(&Path::at(pill.bottom_middle()).sweep_upright_to(rack.top_middle()));
         sketch.server(rack.narrowed_to(rack.h), machine_look(machine, look));
     }
-    load_balancer(sketch, replay, pill, balancer);
+    draw_load_balancer(sketch, replay, pill, balancer);
 
     let capacity = replay.running(app) * SECOND / replay.world.option(app, Key::Work).max(1);
     let caption = rate(figures.calls, "requests", look.colour())
@@ -110,7 +110,7 @@ fn region(sketch: &mut Sketch, replay: &Replay, panel: Area, balancer: &str, app
 }
 
 /// `name` is `east-lb` or `west-lb`.
-fn load_balancer(sketch: &mut Sketch, replay: &Replay, pill: Area, name: &str) {
+fn draw_load_balancer(sketch: &mut Sketch, replay: &Replay, pill: Area, name: &str) {
     let region = name.strip_suffix("-lb").unwrap_or(name);
     let look = replay.look(name, Look::Solid(Token::Blue));
 

@@ -39,16 +39,16 @@ pub fn draw(sketch: &mut Sketch, replay: &Replay) {
     let cache = replay.place(CACHE);
     let misses = replay.figures("database").calls;
 
-    miss_stream(sketch, replay, misses);
-    users_and_web_servers(sketch, replay, cache);
-    caches(sketch, replay, cache);
-    responses(sketch, replay, misses);
-    databases(sketch, replay);
-    queue_funnel(sketch, replay);
+    draw_miss_stream(sketch, replay, misses);
+    draw_users_and_web_servers(sketch, replay, cache);
+    draw_caches(sketch, replay, cache);
+    draw_responses(sketch, replay, misses);
+    draw_databases(sketch, replay);
+    draw_queue_funnel(sketch, replay);
 }
 
 /// The stream from the cache into the funnel. `misses` is their number in the last second.
-fn miss_stream(sketch: &mut Sketch, replay: &Replay, misses: u64) {
+fn draw_miss_stream(sketch: &mut Sketch, replay: &Replay, misses: u64) {
     let loop_area = replay.place(LOOP);
     let corners = [
         replay.place(CACHE).in_row(loop_area).top_right(),
@@ -64,7 +64,7 @@ fn miss_stream(sketch: &mut Sketch, replay: &Replay, misses: u64) {
     sketch.label(count.over(Text::soft("a second")), place);
 }
 
-fn users_and_web_servers(sketch: &mut Sketch, replay: &Replay, cache: Area) {
+fn draw_users_and_web_servers(sketch: &mut Sketch, replay: &Replay, cache: Area) {
     let users = replay.place(USERS);
     replay.crowd(sketch, users, "users", Token::Soft);
 
@@ -82,7 +82,7 @@ fn users_and_web_servers(sketch: &mut Sketch, replay: &Replay, cache: Area) {
 }
 
 /// The streams from the database through the timeout to the cache, and the note about them.
-fn responses(sketch: &mut Sketch, replay: &Replay, misses: u64) {
+fn draw_responses(sketch: &mut Sketch, replay: &Replay, misses: u64) {
     // The engine does not count the database's responses, so these rates are estimates.
     let world = replay.world;
     let slots = replay.running("database") * world.option("database", Key::Slots);
@@ -107,16 +107,16 @@ fn responses(sketch: &mut Sketch, replay: &Replay, misses: u64) {
     if is_late {
         sketch.label(Text::soft("no refills"), Place::left_in(replay.place(REFILLS)));
     }
-    timeout_barrier(sketch, gate, is_late);
+    draw_timeout_barrier(sketch, gate, is_late);
 
     match replay.note {
-        Some(Note::Task) => note_on_cache(sketch, replay, is_late),
-        Some(Note::Result) => note_on_barrier(sketch, replay, gate, is_late, refills),
+        Some(Note::Task) => draw_note_on_cache(sketch, replay, is_late),
+        Some(Note::Result) => draw_note_on_barrier(sketch, replay, gate, is_late, refills),
         None => {}
     }
 }
 
-fn note_on_cache(sketch: &mut Sketch, replay: &Replay, is_late: bool) {
+fn draw_note_on_cache(sketch: &mut Sketch, replay: &Replay, is_late: bool) {
     let text = if is_late {
         "The cache cannot fill while misses pile up."
     } else {
@@ -125,7 +125,13 @@ fn note_on_cache(sketch: &mut Sketch, replay: &Replay, is_late: bool) {
     replay.note(sketch, replay.place(NOTE), text, Some(replay.place(CACHE).point(0.6, 1.0)));
 }
 
-fn note_on_barrier(sketch: &mut Sketch, replay: &Replay, gate: Point, is_late: bool, refills: u64) {
+fn draw_note_on_barrier(
+    sketch: &mut Sketch,
+    replay: &Replay,
+    gate: Point,
+    is_late: bool,
+    refills: u64,
+) {
     let text = if is_late {
         "Responses come too late to refill the cache."
     } else if refills == 0 {
@@ -145,7 +151,7 @@ fn note_on_barrier(sketch: &mut Sketch, replay: &Replay, gate: Point, is_late: b
 }
 
 /// A striped barrier whose hinge is a stopwatch. While it is closed, responses bounce off it.
-fn timeout_barrier(sketch: &mut Sketch, gate: Point, is_closed: bool) {
+fn draw_timeout_barrier(sketch: &mut Sketch, gate: Point, is_closed: bool) {
     let radius = GATE_RADIUS * sketch.em;
     let colour = if is_closed { Token::Red } else { Token::Green };
     sketch.circle(gate, radius, Style::filled(Token::Card));
@@ -174,12 +180,12 @@ fn timeout_barrier(sketch: &mut Sketch, gate: Point, is_closed: bool) {
         if is_closed { &[(-0.1, 0.55), (-0.75, 1.15), (-0.85, 1.95)] } else { &[(0.0, 0.0)] };
     for (right, down) in offsets {
         let centre = gate.moved(right * radius, down * radius);
-        bubble(sketch, Area::of_disc(centre, radius / 3.5), Style::filled(colour));
+        draw_bubble(sketch, Area::of_disc(centre, radius / 3.5), Style::filled(colour));
     }
 }
 
 /// A speech bubble, the symbol of a conversation's data.
-fn bubble(sketch: &mut Sketch, area: Area, style: Style) {
+fn draw_bubble(sketch: &mut Sketch, area: Area, style: Style) {
     const OVAL: Edges = [0, 5, 100, 80];
     let tail = area.point(0.08, 0.98);
     let outline = Path::default().arc(within(area, OVAL), -0.36, 0.54).line_to(tail).close();
@@ -187,7 +193,7 @@ fn bubble(sketch: &mut Sketch, area: Area, style: Style) {
 }
 
 /// A card with the cache's machines.
-fn caches(sketch: &mut Sketch, replay: &Replay, area: Area) {
+fn draw_caches(sketch: &mut Sketch, replay: &Replay, area: Area) {
     let machines = replay.world.machines("cache");
     let held = share_of_keys_cached(replay);
 
@@ -207,7 +213,11 @@ fn caches(sketch: &mut Sketch, replay: &Replay, area: Area) {
         if machine.health == Health::Crashed {
             sketch.server(place, Look::Down);
         } else {
-            cache_machine(sketch, place, if was_emptied(replay, index) { refilled } else { 1.0 });
+            draw_cache_machine(
+                sketch,
+                place,
+                if was_emptied(replay, index) { refilled } else { 1.0 },
+            );
         }
     }
 }
@@ -233,7 +243,7 @@ fn was_emptied(replay: &Replay, index: usize) -> bool {
 }
 
 /// A grid of conversations, of which the share `held` is green and the rest are outlines.
-fn cache_machine(sketch: &mut Sketch, area: Area, held: f32) {
+fn draw_cache_machine(sketch: &mut Sketch, area: Area, held: f32) {
     let outline = if held < 0.5 { Token::Red } else { Token::Soft };
     sketch.rect(area, CELL_CORNER * sketch.em, Style::filled(Token::Card).outlined(outline, THIN));
 
@@ -245,12 +255,12 @@ fn cache_machine(sketch: &mut Sketch, area: Area, held: f32) {
         } else {
             Style::filled(Token::Green)
         };
-        bubble(sketch, place.fitted(1.0).scaled(0.9), style);
+        draw_bubble(sketch, place.fitted(1.0).scaled(0.9), style);
     }
 }
 
 /// The primary is drawn last, so that it covers most of its replicas.
-fn databases(sketch: &mut Sketch, replay: &Replay) {
+fn draw_databases(sketch: &mut Sketch, replay: &Replay) {
     let area = replay.place(DATABASE);
     replay.part(sketch, area, "database");
     for (index, machine) in replay.world.machines("database").iter().enumerate().rev() {
@@ -264,7 +274,7 @@ fn databases(sketch: &mut Sketch, replay: &Replay) {
 }
 
 /// The database's queue, as dots that fill a funnel from the bottom.
-fn queue_funnel(sketch: &mut Sketch, replay: &Replay) {
+fn draw_queue_funnel(sketch: &mut Sketch, replay: &Replay) {
     let room = replay.place(FUNNEL);
     let funnel = room.narrowed_to(room.h * 1.2);
     let bowl = Path::in_area(funnel, &[(0.0, 0.0), (0.43, 0.92), (0.57, 0.92), (1.0, 0.0)]).close();

@@ -61,10 +61,10 @@ pub fn draw(sketch: &mut Sketch, replay: &Replay) {
         label: if charges_last { "1. credit" } else { "2. credit" },
         colour: Token::Green,
     };
-    call_arrows(sketch, replay, charge);
-    call_arrows(sketch, replay, credit);
+    draw_call_arrows(sketch, replay, charge);
+    draw_call_arrows(sketch, replay, credit);
 
-    bank_card(sketch, replay, card);
+    draw_bank_card(sketch, replay, card);
     replay.racks(sketch, billing, "billing");
     replay.part(sketch, balances, "balances");
     sketch.database(
@@ -76,7 +76,7 @@ pub fn draw(sketch: &mut Sketch, replay: &Replay) {
         sketch.label(Text::name(name), Place::above(area.in_row(balances)));
     }
 
-    customers(sketch, replay);
+    draw_customers(sketch, replay);
     if replay.note == Some(Note::Task) {
         let text = if charges_last {
             "Billing charges the card last."
@@ -89,7 +89,7 @@ pub fn draw(sketch: &mut Sketch, replay: &Replay) {
 
 /// An arrow for each attempt of a top-up. It is grey if the call is not made, and ends in a cross
 /// if the callee is down.
-fn call_arrows(sketch: &mut Sketch, replay: &Replay, call: Call) {
+fn draw_call_arrows(sketch: &mut Sketch, replay: &Replay, call: Call) {
     let Call { callee, from, to, label, colour } = call;
     let is_failing = replay.world.top_ups().last().is_some_and(TopUp::has_gone_wrong);
     let is_called = replay.figures(callee).calls > 0;
@@ -119,7 +119,7 @@ fn call_arrows(sketch: &mut Sketch, replay: &Replay, call: Call) {
     );
 }
 
-fn bank_card(sketch: &mut Sketch, replay: &Replay, card: Area) {
+fn draw_bank_card(sketch: &mut Sketch, replay: &Replay, card: Area) {
     replay.part(sketch, card, "bank");
     let look = replay.look("bank", Look::Solid(Token::Blue));
     sketch.card(card, CARD_CORNER * sketch.em, look);
@@ -130,7 +130,7 @@ fn bank_card(sketch: &mut Sketch, replay: &Replay, card: Area) {
 }
 
 /// A sample of the top-ups from the whole run, with the latest on the right.
-fn customers(sketch: &mut Sketch, replay: &Replay) {
+fn draw_customers(sketch: &mut Sketch, replay: &Replay) {
     let area = replay.place(CUSTOMERS);
     let [coins, people, marks] =
         area.rows(sketch.space.small, [Track::share(3.5), Track::rest(), sketch.lines(1)]);
@@ -156,7 +156,7 @@ fn customers(sketch: &mut Sketch, replay: &Replay) {
             let shade = column.grown(sketch.space.small);
             sketch.rect(shade, CARD_CORNER * sketch.em, Style::filled(FAULT_SHADE));
         }
-        let top = coin_stack(sketch, column.in_row(coins), top_up, levels);
+        let top = draw_coin_stack(sketch, column.in_row(coins), top_up, levels);
         sketch.person(column.in_row(people).middle(), people.h.min(column.w), Token::Soft);
 
         let mark = column.in_row(marks).middle();
@@ -176,7 +176,7 @@ fn customers(sketch: &mut Sketch, replay: &Replay) {
 
 /// Draws a coin for each charge, in an area with room for `levels` coins. A charge that should not
 /// have been made is red, and a missing one is dashed. Returns the top of the stack.
-fn coin_stack(sketch: &mut Sketch, area: Area, top_up: &TopUp, levels: usize) -> Point {
+fn draw_coin_stack(sketch: &mut Sketch, area: Area, top_up: &TopUp, levels: usize) -> Point {
     let coins = if top_up.is_unpaid() { 1 } else { top_up.charges };
     let mut top = area.bottom_middle().down(sketch.space.small);
     for level in 0..coins {
@@ -189,13 +189,13 @@ fn coin_stack(sketch: &mut Sketch, area: Area, top_up: &TopUp, levels: usize) ->
         };
         let coin = area.row(levels - 1 - level, levels).fitted(1.0).scaled(0.95);
         sketch.circle(coin.middle(), coin.w / 2.0, look.style());
-        dollar_sign(sketch, coin, look.text());
+        draw_dollar_sign(sketch, coin, look.text());
         top = coin.top_middle();
     }
     top
 }
 
-fn dollar_sign(sketch: &mut Sketch, coin: Area, colour: Token) {
+fn draw_dollar_sign(sketch: &mut Sketch, coin: Area, colour: Token) {
     const UPPER_BOW: Edges = [37, 29, 63, 50];
     const LOWER_BOW: Edges = [37, 50, 63, 71];
     let letter_s = Path::default().arc(within(coin, UPPER_BOW), 0.2, -0.5).arc(

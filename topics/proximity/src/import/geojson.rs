@@ -1,6 +1,6 @@
 //! The points of GeoJSON, in which the longitude comes first.
 
-use super::{Coordinates, coordinates, fields, imported};
+use super::{Coordinates, coordinates, fields, import_places};
 use explainer::own_data::{Finding, Imported, Line, Rows, Text};
 use explainer::words::count;
 use parsers::records::Sample;
@@ -130,6 +130,6 @@ impl Rows for GeoJson {
             "Only points are read, which leaves out {}.",
             count(self.other_shapes, "feature")
         );
-        imported(self.places, (self.other_shapes > 0).then(|| Finding::note(left_out)))
+        import_places(self.places, (self.other_shapes > 0).then(|| Finding::note(left_out)))
     }
 }

@@ -50,7 +50,7 @@ fn coordinates(latitude: f64, longitude: f64) -> Result<Coordinates, String> {
 
 /// Names the first place with its hemispheres, so that the reader notices if the file has them
 /// swapped.
-fn imported(
+fn import_places(
     places: Vec<Coordinates>,
     omissions: impl IntoIterator<Item = Finding>,
 ) -> Result<Imported, String> {

@@ -2,7 +2,7 @@
 
 use super::fields::{self, Source};
 use super::point::{self, Order};
-use super::{Coordinates, MOST_PLACES, coordinates, imported};
+use super::{Coordinates, MOST_PLACES, coordinates, import_places};
 use explainer::own_data::{Finding, Imported, Line, Reading, Rows, Span, Text};
 use explainer::words::count;
 use parsers::records::{self, Picker, Place, Records, Row, Sample};
@@ -150,6 +150,6 @@ impl Rows for Table {
             (unusable > 0).then_some(left_out),
             self.records.shortfall(),
         ];
-        imported(self.places, omissions.into_iter().flatten())
+        import_places(self.places, omissions.into_iter().flatten())
     }
 }

@@ -50,7 +50,7 @@ impl OwnData for EventStream {
     }];
 }
 
-fn quoted(text: &str) -> String {
+fn short_quote(text: &str) -> String {
     format!("“{}”", shortened(text, MAX_QUOTE_LENGTH))
 }
 
@@ -227,7 +227,7 @@ impl<'a> Stream<'a> {
 
     fn fail(&mut self, line: Line, error: &str) {
         line.mark(line.text, "Error of curl");
-        self.curls_error = Some(quoted(error.trim_start_matches(['*', ' '])));
+        self.curls_error = Some(short_quote(error.trim_start_matches(['*', ' '])));
     }
 
     /// Reads a line of the HTTP exchange itself, into the head or the body.

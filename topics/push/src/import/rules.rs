@@ -4,7 +4,7 @@
 //! a note or a limit of the diagnosis. `on` and `on_field` say which lines it highlights.
 
 use super::body::{Block, is_error, is_whole_message};
-use super::{Stream, quoted};
+use super::{Stream, short_quote};
 use crate::settings::MAX_PAYLOAD_BYTES;
 use explainer::own_data::Finding;
 use explainer::words::{count, listed};
@@ -31,14 +31,14 @@ pub const RULES: &[fn(&Stream) -> Option<Finding>] = &[
     name_without_data,
     held_back,
     no_events,
-    cached,
+    cached_stream,
     named_events,
-    unfinished,
+    unfinished_event,
     resuming,
     ends_and_repeats,
     retry,
     earlier_error,
-    unjudged,
+    missing_evidence,
     size_in_lanes,
 ];
 
@@ -79,7 +79,7 @@ fn wrong_type(Stream { head, .. }: &Stream) -> Option<Finding> {
             refusal.because("Content-Type is missing.").on_field("Status")
         }
         Some(kind) if head.has_other_type() => {
-            refusal.because(format!("Content-Type is {}.", quoted(kind)))
+            refusal.because(format!("Content-Type is {}.", short_quote(kind)))
         }
         _ => return None,
     };
@@ -104,7 +104,7 @@ fn wrong_origin(Stream { head, .. }: &Stream) -> Option<Finding> {
         if is_same_origin || allowed == "*" || allowed == *origin {
             return None;
         }
-        Finding::fault(format!("A page from {} gets no event (CORS).", quoted(origin)))
+        Finding::fault(format!("A page from {} gets no event (CORS).", short_quote(origin)))
             .on_field("Origin")
     };
 
@@ -197,7 +197,7 @@ fn reported_error(Stream { body, .. }: &Stream) -> Option<Finding> {
     })?;
     let finding =
         Finding::fault("The server reports an error in the stream.").on(event.data_spans());
-    Some(finding.because(format!("It says {}.", quoted(&event.payload))).check(SERVER_LOG))
+    Some(finding.because(format!("It says {}.", short_quote(&event.payload))).check(SERVER_LOG))
 }
 
 fn unusable_data(Stream { body, .. }: &Stream) -> Option<Finding> {
@@ -264,7 +264,7 @@ fn name_without_data(Stream { body, .. }: &Stream) -> Option<Finding> {
         .on([name.at]);
     Some(finding.because(format!(
         "The event {} has no data line before its empty line.",
-        quoted(name.value)
+        short_quote(name.value)
     )))
 }
 
@@ -341,7 +341,7 @@ pub fn cause_of_silence(Stream { head, body, has_ended, curls_error, .. }: &Stre
         .fold(finding, Finding::on_field)
 }
 
-fn cached(Stream { head, .. }: &Stream) -> Option<Finding> {
+fn cached_stream(Stream { head, .. }: &Stream) -> Option<Finding> {
     if !head.is_stream() {
         return None;
     }
@@ -422,12 +422,12 @@ fn named_events(Stream { head, body, .. }: &Stream) -> Option<Finding> {
         return None;
     }
 
-    let examples: Vec<_> = names.into_iter().take(MOST_NAMES).map(quoted).collect();
+    let examples: Vec<_> = names.into_iter().take(MOST_NAMES).map(short_quote).collect();
     let advice = format!("Use addEventListener for names such as {}.", listed(&examples));
     Some(Finding::note("Named events do not reach onmessage.").on_field("event").remedy(advice))
 }
 
-fn unfinished(Stream { body, .. }: &Stream) -> Option<Finding> {
+fn unfinished_event(Stream { body, .. }: &Stream) -> Option<Finding> {
     if !body.is_unfinished {
         return None;
     }
@@ -478,7 +478,7 @@ fn earlier_error(Stream { head, .. }: &Stream) -> Option<Finding> {
 }
 
 /// Says what the paste does not show, so that no finding is not taken for "all is well".
-fn unjudged(Stream { head, body, .. }: &Stream) -> Option<Finding> {
+fn missing_evidence(Stream { head, body, .. }: &Stream) -> Option<Finding> {
     let words = match (head.status, head.media_type()) {
         (Some(_), None) if head.response.is_empty() => {
             "Content-Type is not judged: “curl -iN” shows it."

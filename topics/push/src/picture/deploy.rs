@@ -2,7 +2,7 @@
 //! and those on the new server. Each client is a dot with a fixed seat in every room. It moves from
 //! left to right, or bounces off the new server. A bar chart of the attempts is below.
 
-use super::{Extra, SHORT_NOTE, note_and_stage, panel, progress, write_note};
+use super::{Extra, SHORT_NOTE, draw_panel, note_and_stage, progress, write_note};
 use crate::model::Ms;
 use crate::model::herd::Client;
 use crate::stage::deploy::{Deploy, SERVER};
@@ -109,7 +109,7 @@ pub fn draw(sketch: &mut Sketch, view: &View, deploy: &Deploy, now: Ms) {
 fn draw_room(sketch: &mut Sketch, area: Area, name: Text, present: usize, all: usize) -> Grid {
     let [title, total, floor] =
         area.inset(sketch.space.small).rows(0.0, [sketch.lines(1), sketch.lines(1), Track::rest()]);
-    panel(sketch, area);
+    draw_panel(sketch, area);
     sketch.label(name.small(), Place::inside(title));
     sketch.label(Text::new(&number(present)).small(), Place::inside(total));
     floor.packed(all, 1.0, 0.0)

@@ -58,6 +58,6 @@ fn progress(now: Ms, from: Ms, to: Ms) -> f32 {
     draw::motion::between(now.into(), from.into(), to.into())
 }
 
-fn panel(sketch: &mut Sketch, area: Area) {
+fn draw_panel(sketch: &mut Sketch, area: Area) {
     sketch.rect(area, CARD_CORNER * sketch.em, Style::filled(Token::Wash));
 }

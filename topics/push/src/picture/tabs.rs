@@ -1,6 +1,6 @@
 //! The tabs on the left, the host on the right, and the browser's connections between them.
 
-use super::{SHORT_NOTE, note_and_stage, panel, write_note};
+use super::{SHORT_NOTE, draw_panel, note_and_stage, write_note};
 use crate::model::Ms;
 use crate::model::pool::HTTP1_CONNECTIONS;
 use crate::settings::TabLink;
@@ -31,7 +31,7 @@ pub fn draw(sketch: &mut Sketch, browser: &Browser, now: Ms) {
     let cards =
         window.in_row(body).padded(sketch.space.medium, 0.0).grid(1, rows, sketch.space.small);
 
-    panel(sketch, window);
+    draw_panel(sketch, window);
     sketch.label(Text::name("One browser"), Place::inside(window.in_row(titles)));
     sketch.label(link_name(browser.link), Place::inside(pipes.in_row(titles)));
     sketch.label(Text::name("Host"), Place::inside(host.in_row(titles)));

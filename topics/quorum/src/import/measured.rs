@@ -73,7 +73,7 @@ impl Measured {
         let mut imported = Imported::new("Your delays", summary, judge(&self, rules::RULES));
         let mut mixture = None;
         if self.wants_fit {
-            let (fit, remark) = fitted(&self.all);
+            let (fit, remark) = fit_mixture(&self.all);
             imported.findings.push(Finding::limit(remark));
             mixture = fit;
         }
@@ -88,7 +88,7 @@ impl Measured {
 }
 
 /// The closest mixture if it is close enough, and a sentence about it.
-fn fitted(sorted: &[u32]) -> (Option<Mixture>, String) {
+fn fit_mixture(sorted: &[u32]) -> (Option<Mixture>, String) {
     let rounded = |number| decimal::parse(&decimal::fixed(number, DECIMALS)).unwrap_or(0.0);
     let found = fit::fit(sorted).and_then(|fit| {
         let parameters = [fit.weight, fit.xm, fit.alpha, fit.mean].map(rounded);

@@ -43,7 +43,8 @@ pub fn state(world: &World) -> String {
     let mut parts = Vec::new();
     for key in world.keys() {
         let ascending = members(set_of(world.replicas(key)));
-        let replicas: Vec<_> = ascending.map(|node| stored(world, node, key)).collect();
+        let replicas: Vec<_> =
+            ascending.map(|node| describe_stored_value(world, node, key)).collect();
         parts.push(replicas.join(" "));
     }
 
@@ -57,7 +58,7 @@ pub fn state(world: &World) -> String {
     parts.join(", ")
 }
 
-fn stored(world: &World, node: NodeId, key: KeyId) -> String {
+fn describe_stored_value(world: &World, node: NodeId, key: KeyId) -> String {
     let content = match world.stored_versions(node, key).first() {
         Some(entry) if !entry.is_tombstone => format!("v{}", entry.value),
         // Cassandra is asked what a crashed node would answer if it came back now, and by then it

@@ -84,7 +84,7 @@ impl Status {
     /// error, because leaving it out would give a wrong majority.
     fn add_table(&mut self, table: &Table) -> Result<(), String> {
         if let Some(gap) = table.gaps.first() {
-            return Err(damaged(gap.line));
+            return Err(damaged_line_message(gap.line));
         }
 
         if table.has("PEER ADDRS") {
@@ -98,7 +98,7 @@ impl Status {
                 self.failed_checks.push(row.cell("HEALTH").at);
             }
             if row.has("RAFT INDEX") || row.has("DB SIZE") {
-                members.push(Member::read(row).ok_or_else(|| damaged(row.line()))?);
+                members.push(Member::read(row).ok_or_else(|| damaged_line_message(row.line()))?);
             }
         }
         self.add_members(members)
@@ -220,7 +220,7 @@ impl Status {
     }
 }
 
-fn damaged(line: u32) -> String {
+fn damaged_line_message(line: u32) -> String {
     format!("Line {line}: this output is cut off or damaged; copy it again, without wrapped lines.")
 }
 

@@ -22,8 +22,16 @@ pub const CHECKED: [&str; 4] = [
     "rates without a burst",
     "keys that clients choose or share",
 ];
-pub const RULES: &[Rule<[Limit]>] =
-    &[returns_first, dry_run, unused, no_burst, key_from_client, allowance, shared, by_address];
+pub const RULES: &[Rule<[Limit]>] = &[
+    returns_first,
+    dry_run,
+    unused_zone,
+    no_burst,
+    key_from_client,
+    allowance,
+    shared_limit,
+    by_address,
+];
 
 pub fn is_for_site(limit: &Limit) -> bool {
     !limit.key.contains('$') || SITE_KEYS.contains(&limit.key.as_str())
@@ -82,7 +90,7 @@ fn dry_run(limits: &[Limit]) -> Option<Finding> {
     about(limits, |limit| limit.is_dry_run, finding.on_field("limit_req_dry_run"))
 }
 
-fn unused(limits: &[Limit]) -> Option<Finding> {
+fn unused_zone(limits: &[Limit]) -> Option<Finding> {
     let finding = Finding::risk("A zone alone limits nothing.")
         .because("no limit_req in this text uses it.")
         .check("`nginx -T | grep limit_req` shows whether another file does.")
@@ -130,7 +138,7 @@ fn key_from_client(limits: &[Limit]) -> Option<Finding> {
 }
 
 /// What a limit allows, and what it makes of a burst.
-fn described(limit: &Limit) -> [String; 2] {
+fn describe_limit(limit: &Limit) -> [String; 2] {
     let allows = |requests: u32, when| {
         format!("The zone {} allows {} {when}.", limit.zone, count(requests as usize, "request"))
     };
@@ -162,7 +170,7 @@ fn described(limit: &Limit) -> [String; 2] {
 
 fn allowance(limits: &[Limit]) -> Option<Finding> {
     let shown = &limits[..limits.len().min(MOST_DESCRIBED)];
-    let sentences: Vec<_> = shown.iter().flat_map(described).collect();
+    let sentences: Vec<_> = shown.iter().flat_map(describe_limit).collect();
     let (head, rest) = sentences.split_first()?;
     let finding =
         Finding::note(head).because(rest.join(" ")).on(shown.iter().map(|limit| limit.at));
@@ -170,7 +178,7 @@ fn allowance(limits: &[Limit]) -> Option<Finding> {
     Some(rates.map(|limit| limit.rate_at).fold(finding, Finding::quoting))
 }
 
-fn shared(limits: &[Limit]) -> Option<Finding> {
+fn shared_limit(limits: &[Limit]) -> Option<Finding> {
     let finding = Finding::note("All users share a limit.")
         .because("the key is the same for the whole site.");
     about(limits, is_for_site, finding)

@@ -146,7 +146,7 @@ fn draw_limiter(sketch: &mut Sketch, area: Area, world: &World, counter: &Counte
 
     sketch.hit_area(area, flow::Place::Gate(0).subject(), "Limiter");
     let inflow = if limiter == LimiterKind::LeakyQueue {
-        Some(mechanism::inlet(sketch, area, counter, road.above_user()))
+        Some(mechanism::draw_inlet(sketch, area, counter, road.above_user()))
     } else {
         None
     };

@@ -5,7 +5,7 @@
 
 use super::{Lab, Stage};
 use crate::model::Bytes;
-use crate::model::eviction::shuffled;
+use crate::model::eviction::random_permutation;
 use crate::model::protocol::{Reply, split};
 use crate::model::server::{DEFAULT_MOST_PACKED, Sample, Server};
 use crate::model::skip_list::Probe;
@@ -101,7 +101,10 @@ fn first_commands(settings: &Settings, seed: u64) -> Vec<String> {
                 let seconds = if rank < due { 1 } else { 3_600 };
                 format!("SET s{number} owl EX {seconds}")
             };
-            (1..).zip(shuffled(SESSIONS, &mut stream(seed, "lifetimes"))).map(set).collect()
+            (1..)
+                .zip(random_permutation(SESSIONS, &mut stream(seed, "lifetimes")))
+                .map(set)
+                .collect()
         }
         _ => (0..settings.players).map(add_player).collect(),
     }

@@ -19,7 +19,7 @@ pub struct FullMemory {
 }
 
 /// The numbers below `count` in a random order.
-pub fn shuffled(count: u32, chance: &mut Stream) -> Vec<u32> {
+pub fn random_permutation(count: u32, chance: &mut Stream) -> Vec<u32> {
     let mut numbers = Vec::new();
     for number in 0..count {
         numbers.insert(chance.below(number + 1) as usize, number);
@@ -30,7 +30,8 @@ pub fn shuffled(count: u32, chance: &mut Stream) -> Vec<u32> {
 impl FullMemory {
     pub fn new(seed: u64) -> FullMemory {
         let mut chance = stream(seed, "eviction");
-        let idle = shuffled(KEYS, &mut chance).into_iter().map(|age| 2 * (age + 1)).collect();
+        let idle =
+            random_permutation(KEYS, &mut chance).into_iter().map(|age| 2 * (age + 1)).collect();
         FullMemory { idle, sample: Vec::new(), pool: Vec::new(), victim: None, chance }
     }
 
@@ -40,7 +41,7 @@ impl FullMemory {
             self.idle[slot as usize] = 0;
             self.idle.iter_mut().for_each(|idle| *idle += 1);
         }
-        self.sample = shuffled(KEYS, &mut self.chance);
+        self.sample = random_permutation(KEYS, &mut self.chance);
         self.sample.truncate(size);
         for slot in &self.sample {
             if !self.pool.contains(slot) {

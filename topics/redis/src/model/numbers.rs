@@ -15,7 +15,7 @@ pub fn integer(bytes: &[u8]) -> Option<i64> {
 
 /// Shifts a wide float so that it has exactly `WIDE_BITS` bits. If that cuts anything off, the
 /// last bit is set, so that later rounding does not mistake the number for an exact tie.
-fn normalised(bits: u128, twos: i32) -> (u128, i32) {
+fn normalise_wide_float(bits: u128, twos: i32) -> (u128, i32) {
     let excess = 128 - bits.leading_zeros() as i32 - WIDE_BITS;
     if excess <= 0 {
         return (bits << -excess, twos + excess);
@@ -26,7 +26,7 @@ fn normalised(bits: u128, twos: i32) -> (u128, i32) {
 
 /// `mantissa` × 10^`power` as a wide float.
 fn times_power_of_ten(mantissa: u128, power: i32) -> (u128, i32) {
-    let (mut bits, mut twos) = normalised(mantissa, 0);
+    let (mut bits, mut twos) = normalise_wide_float(mantissa, 0);
     for _ in 0..power.abs() {
         if power > 0 {
             bits *= 10;
@@ -34,7 +34,7 @@ fn times_power_of_ten(mantissa: u128, power: i32) -> (u128, i32) {
             let is_inexact = bits % 10 != 0;
             bits = (bits / 10) | u128::from(is_inexact);
         }
-        (bits, twos) = normalised(bits, twos);
+        (bits, twos) = normalise_wide_float(bits, twos);
     }
     (bits, twos)
 }

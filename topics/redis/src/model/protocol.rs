@@ -83,7 +83,7 @@ pub fn split(line: &str) -> Option<Vec<Bytes>> {
 }
 
 /// The byte that a backslash and this letter mean.
-fn unescaped(letter: u8) -> u8 {
+fn unescape(letter: u8) -> u8 {
     match letter {
         b'n' => b'\n',
         b'r' => b'\r',
@@ -102,7 +102,7 @@ fn read_quoted<'a>(quote: u8, mut rest: &'a [u8], word: &mut Bytes) -> Option<&'
             (b'"', [b'\\', b'x', high, low, ..]) if hex(high).and(hex(low)).is_some() => {
                 (hex(high)? * 16 + hex(low)?, 4)
             }
-            (b'"', [b'\\', letter, ..]) => (unescaped(*letter), 2),
+            (b'"', [b'\\', letter, ..]) => (unescape(*letter), 2),
             (_, [b'\\', b'\'', ..]) => (b'\'', 2),
             (_, [end, after @ ..]) if *end == quote => {
                 return after.first().is_none_or(u8::is_ascii_whitespace).then_some(after);

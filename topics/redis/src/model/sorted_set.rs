@@ -72,8 +72,9 @@ impl SortedSet {
     /// What `MEMORY USAGE` reports, if the set has only grown and its hash table is at rest.
     pub fn memory(&self, key: &[u8]) -> usize {
         // A string has a header and a final zero. A node has three words, and two for each level.
-        let string = |bytes: &[u8]| allocated(bytes.len() + if bytes.len() < 32 { 2 } else { 4 });
-        let tower = |height: usize| allocated((3 + 2 * height) * POINTER_BYTES);
+        let string =
+            |bytes: &[u8]| allocation_size(bytes.len() + if bytes.len() < 32 { 2 } else { 4 });
+        let tower = |height: usize| allocation_size((3 + 2 * height) * POINTER_BYTES);
         let value = if self.is_unpacked {
             let members = self
                 .list
@@ -82,7 +83,7 @@ impl SortedSet {
             let buckets = self.list.count().next_power_of_two().max(4);
             HEADER_BYTES + tower(MOST_LEVELS) + buckets * POINTER_BYTES + members.sum::<usize>()
         } else {
-            allocated(LISTPACK_FRAME_BYTES + self.data_bytes())
+            allocation_size(LISTPACK_FRAME_BYTES + self.data_bytes())
         };
         TABLE_ENTRY_BYTES + string(key) + OBJECT_BYTES + value
     }
@@ -97,6 +98,6 @@ fn random_height(chance: &mut Stream) -> usize {
 }
 
 /// The allocator, jemalloc, has four sizes for each doubling.
-fn allocated(bytes: usize) -> usize {
+fn allocation_size(bytes: usize) -> usize {
     bytes.next_multiple_of((bytes.next_power_of_two() / 8).max(8))
 }

@@ -5,7 +5,7 @@
 //! the search has followed shows how their spans add up to the member's *place*, counted from 1.
 //! With many members, towers shrink to lines, and the crowded lower levels become solid *bands*.
 
-use super::{PointedNote, make_clickable, tile};
+use super::{PointedNote, draw_tile, make_clickable};
 use crate::lab::console::Console;
 use crate::lab::items::Item;
 use crate::model::numbers::score_text;
@@ -189,7 +189,7 @@ fn draw_tower(sketch: &mut Sketch, towers: &Towers, place: usize, node: &Node, b
         let is_visited = is_probed || on_level.any(|probe| probe.is_taken && probe.to == place);
         let is_blue = is_visited || board.is_highlighted(node);
         let look = if is_blue { Look::Tinted(Token::Blue) } else { Look::Plain };
-        tile(sketch, towers.block(place, level), look);
+        draw_tile(sketch, towers.block(place, level), look);
         let (from, to) = towers.link(place, place + link.span, level);
         sketch.dots([from], THICK, faded(Token::Ink));
         if link.next.is_some() && !is_probed {

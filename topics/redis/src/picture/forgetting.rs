@@ -1,6 +1,6 @@
 //! Draws the two ways in which Redis deletes keys by itself: expiry and eviction.
 
-use super::{cell, chip, make_clickable, tile};
+use super::{draw_cell, draw_chip, draw_tile, make_clickable};
 use crate::lab::console::Console;
 use crate::lab::items::Item;
 use crate::model::eviction::FullMemory;
@@ -33,7 +33,7 @@ pub fn draw_expiry(sketch: &mut Sketch, body: Area, console: &Console, items: &[
         sketch.label(text, Place::left_in(history));
     }
 
-    let cells = chip(sketch, field).grid(
+    let cells = draw_chip(sketch, field).grid(
         EXPIRY_SAMPLE,
         console.sessions.len().div_ceil(EXPIRY_SAMPLE),
         0.0,
@@ -47,7 +47,7 @@ pub fn draw_expiry(sketch: &mut Sketch, body: Area, console: &Console, items: &[
         };
         let slot = area.padded(THICK, sketch.space.medium);
         make_clickable(sketch, slot, items, key);
-        tile(sketch, slot, look);
+        draw_tile(sketch, slot, look);
         if *key == console.key && console.samples.is_empty() {
             sketch.label(
                 Text::new(&printable(key)).small().ink(look.text()).optional(),
@@ -87,7 +87,7 @@ pub fn draw_eviction(
     let [bars, entrance] = field
         .columns(sketch.space.medium, [Track::rest(), Track::fixed(NEW_KEY_WIDTH * sketch.em)]);
     sketch.hit_area(bars, MEMORY, "The memory");
-    let bars = chip(sketch, bars);
+    let bars = draw_chip(sketch, bars);
     let longest = memory.idle.iter().copied().max().unwrap_or(1);
     let mut target = None;
 
@@ -95,7 +95,7 @@ pub fn draw_eviction(
     for ((slot, idle), column) in (0..).zip(&memory.idle).zip(columns.cells()) {
         let bar = column.bottom_part(column.h * *idle as f32 / longest as f32);
         let unsampled = if memory.pool.contains(&slot) { REMEMBERED } else { Look::Plain };
-        tile(sketch, bar, if memory.sample.contains(&slot) { SAMPLED } else { unsampled });
+        draw_tile(sketch, bar, if memory.sample.contains(&slot) { SAMPLED } else { unsampled });
         if memory.victim == Some(slot) {
             target = Some(bar.top_middle());
         }
@@ -112,7 +112,7 @@ pub fn draw_eviction(
     }
 
     let new_key = entrance.flattened_to(entrance.w / 2.0);
-    cell(sketch, new_key, LIVE, "new key");
+    draw_cell(sketch, new_key, LIVE, "new key");
     sketch.action_button(new_key, "Add a key", &Action::Add);
     if is_refused {
         sketch.label(Text::name("refused").ink(Token::Red), Place::below(new_key));

@@ -1,6 +1,6 @@
 //! How data lies in memory: a sorted set, packed or not, and the table of all keys.
 
-use super::{cell, make_clickable, tile};
+use super::{draw_cell, draw_tile, make_clickable};
 use crate::lab::console::Console;
 use crate::lab::items::Item;
 use crate::lab::{Lab, Stage};
@@ -37,11 +37,11 @@ pub fn draw_packing(sketch: &mut Sketch, body: Area, console: &Console, set: &So
         let overhead = Track::rest().only_if(set.is_unpacked);
         let [tower, data, entry] =
             column.rows(sketch.space.large, [overhead, Track::rest(), overhead]);
-        cell(sketch, data.column(0, 2), DATA, &printable(&node.member));
-        cell(sketch, data.column(1, 2), DATA, &score_text(node.score()));
+        draw_cell(sketch, data.column(0, 2), DATA, &printable(&node.member));
+        draw_cell(sketch, data.column(1, 2), DATA, &score_text(node.score()));
         if set.is_unpacked {
-            cell(sketch, tower, OVERHEAD, "node");
-            cell(sketch, entry, OVERHEAD, "table entry");
+            draw_cell(sketch, tower, OVERHEAD, "node");
+            draw_cell(sketch, entry, OVERHEAD, "table entry");
             sketch.arrow(tower.point(0.25, 1.0), data.point(0.25, 0.0), pointer);
             sketch.arrow(entry.point(0.25, 0.0), data.point(0.25, 1.0), pointer);
             if index > 0 {
@@ -76,7 +76,7 @@ fn draw_sizes(sketch: &mut Sketch, bars: Area, console: &Console, set: &SortedSe
             .rows(sketch.space.tiny, [sketch.lines(1), Track::rest().at_most(ICON * sketch.em)]);
         let words = format!("{when}: {} in {} bytes", count(members, "member"), number(bytes));
         sketch.label(Text::name(&words).ink(colour), Place::left_in(title));
-        tile(sketch, bar.left_part(bar.w * bytes as f32 / full as f32), Look::Solid(colour));
+        draw_tile(sketch, bar.left_part(bar.w * bytes as f32 / full as f32), Look::Solid(colour));
     }
 }
 
@@ -193,7 +193,7 @@ fn draw_bucket(
     console: &Console,
     items: &[Item],
 ) {
-    tile(sketch, area, look);
+    draw_tile(sketch, area, look);
     let height = (MAX_KEY_HEIGHT * sketch.em).min(area.h / chain.len().max(1) as f32);
     for (depth, (key, _)) in chain.iter().enumerate() {
         let slot = area.bottom_part(height).moved(0.0, -height * depth as f32);
@@ -208,7 +208,7 @@ fn draw_bucket(
         };
         if slot.w > sketch.em {
             make_clickable(sketch, slot, items, key);
-            cell(sketch, slot, look, &printable(key));
+            draw_cell(sketch, slot, look, &printable(key));
         } else {
             sketch.rect(slot.padded(0.0, HAIRLINE), 0.0, Style::filled(faded(look.colour())));
         }

@@ -111,7 +111,7 @@ fn draw_data(
 }
 
 /// The memory, as a chip with pins on both sides. Returns the room for its data.
-fn chip(sketch: &mut Sketch, area: Area) -> Area {
+fn draw_chip(sketch: &mut Sketch, area: Area) -> Area {
     let pin = PIN * sketch.em;
     for row in area.padded(0.0, pin).grid(1, 9, 0.0).cells() {
         sketch.rect(row.flattened_to(pin), MEDIUM, Style::filled(faded(Token::Ink)));
@@ -156,13 +156,13 @@ fn draw_prompt(sketch: &mut Sketch, row: Area, console: &Console) -> Option<Text
     None
 }
 
-fn tile(sketch: &mut Sketch, area: Area, look: Look) {
+fn draw_tile(sketch: &mut Sketch, area: Area, look: Look) {
     sketch.card(area, (CELL_CORNER * sketch.em).min(area.w / 3.0), look);
 }
 
 /// A tile with as much of some words as fits.
-fn cell(sketch: &mut Sketch, area: Area, look: Look, words: &str) {
-    tile(sketch, area, look);
+fn draw_cell(sketch: &mut Sketch, area: Area, look: Look, words: &str) {
+    draw_tile(sketch, area, look);
     let text = sketch
         .clipped(Text::new(&shortened(words, 50)).ink(look.text()), area.w - sketch.space.tiny);
     sketch.label(text.optional(), Place::inside(area));

@@ -1,6 +1,6 @@
 //! Writes on their way to the disk, and the pages that a snapshot shares.
 
-use super::{PointedNote, chip, make_clickable, tile};
+use super::{PointedNote, draw_chip, draw_tile, make_clickable};
 use crate::lab::WRITES;
 use crate::lab::items::Item;
 use crate::model::persistence::{Crash, Fork, PAGES, Saving, WRITES_A_SECOND, Writes};
@@ -25,7 +25,7 @@ pub fn draw_writes(
     let [field, names] = body.rows(sketch.space.small, [Track::rest(), sketch.lines(2)]);
     let [memory, gap, disk] = field.columns(sketch.space.medium, [1.3, 1.0, 1.2].map(Track::share));
     sketch.hit_area(memory, MEMORY, "The memory");
-    let room = chip(sketch, memory);
+    let room = draw_chip(sketch, memory);
     sketch.database(disk, Look::Plain, "");
     let platter = Area::between(
         disk.point(0.08, 0.0).down((0.35 * disk.w).min(0.42 * disk.h)),
@@ -35,7 +35,7 @@ pub fn draw_writes(
     for write in 0..writes.confirmed {
         draw_write(sketch, slot(room, write), writes, write);
         if write < writes.on_disk {
-            tile(sketch, slot(platter, write), Look::Solid(Token::Green));
+            draw_tile(sketch, slot(platter, write), Look::Solid(Token::Green));
         }
     }
     let file = if saving.appends() { "append-only file" } else { "disk" };
@@ -73,13 +73,13 @@ fn slot(room: Area, write: u32) -> Area {
 /// A write is green once it is on the disk, blue before, and crossed out if it is lost.
 fn draw_write(sketch: &mut Sketch, area: Area, writes: &Writes, write: u32) {
     if write < writes.in_memory {
-        return tile(
+        return draw_tile(
             sketch,
             area,
             Look::Tinted(if write < writes.on_disk { Token::Green } else { Token::Blue }),
         );
     }
-    tile(sketch, area, Look::Tinted(Token::Red));
+    draw_tile(sketch, area, Look::Tinted(Token::Red));
     sketch.cross(area.middle(), area.shorter_side() / 5.0);
 }
 
@@ -130,7 +130,7 @@ pub fn draw_fork(sketch: &mut Sketch, body: Area, fork: &Fork, items: &[Item]) -
     sketch.hit_area(memory, MEMORY, "The memory");
     let mut first_copy = None;
 
-    let cells = chip(sketch, memory).grid(3, PAGES as usize / 3, sketch.space.medium);
+    let cells = draw_chip(sketch, memory).grid(3, PAGES as usize / 3, sketch.space.medium);
     for ((number, writes), cell) in (1..).zip(fork.writes).zip(cells.cells()) {
         make_clickable(sketch, cell, items, number.to_string().as_bytes());
         let [copy, old] = [0, 1].map(|side| cell.column(side, 2).inset(MEDIUM).fitted(0.75));

@@ -1,7 +1,7 @@
 //! Draws two pictures about Redis's single thread: the queue of requests in front of it, and the
 //! round trips of a client that pipelines its commands.
 
-use super::{PointedNote, chip, tile};
+use super::{PointedNote, draw_chip, draw_tile};
 use crate::lab::{FRAMES, Lab};
 use crate::model::thread::{ARRIVAL_GAP, Progress, ROUND_TRIP};
 use crate::settings::SlowJob;
@@ -70,7 +70,7 @@ pub fn draw_queue(sketch: &mut Sketch, body: Area, lab: &Lab, trace: &[Progress]
         Text::name("no replies").ink(Token::Red)
     } else {
         sketch.dots(
-            (0..9).map(|dot| way.point_at(travelled(lab.tick, dot, 9))),
+            (0..9).map(|dot| way.point_at(dot_progress(lab.tick, dot, 9))),
             DOT_RADIUS * sketch.em,
             Token::Green,
         );
@@ -102,7 +102,7 @@ pub fn draw_queue(sketch: &mut Sketch, body: Area, lab: &Lab, trace: &[Progress]
 }
 
 /// How far along its path, from 0 to 1, one of several evenly spaced dots is.
-fn travelled(tick: u32, dot: u32, dots: u32) -> f32 {
+fn dot_progress(tick: u32, dot: u32, dots: u32) -> f32 {
     (dot * TRAVEL_TICKS + tick % TRAVEL_TICKS) as f32 / (dots * TRAVEL_TICKS) as f32
 }
 
@@ -132,7 +132,7 @@ fn draw_requests(sketch: &mut Sketch, clients: Area, queue: Area, waiting: u32, 
         );
         dots.extend(
             (0..3)
-                .map(|dot| from.along(tip, 0.9 * travelled(tick + 4 * index, dot, 3)))
+                .map(|dot| from.along(tip, 0.9 * dot_progress(tick + 4 * index, dot, 3)))
                 .filter(|point| point.x < tail),
         );
     }
@@ -143,7 +143,7 @@ fn draw_requests(sketch: &mut Sketch, clients: Area, queue: Area, waiting: u32, 
 fn draw_keyspace(sketch: &mut Sketch, area: Area, visited: u32, request: u32) {
     // Any key will do, as long as it jumps around from one request to the next.
     let requested_key = (request * 7 + 5) % DRAWN_KEYS;
-    let cells = chip(sketch, area).grid(3, DRAWN_KEYS as usize / 3, sketch.space.small);
+    let cells = draw_chip(sketch, area).grid(3, DRAWN_KEYS as usize / 3, sketch.space.small);
     for (key, cell) in (0..).zip(cells.cells()) {
         let look = if key < visited {
             Look::Solid(Token::Orange)
@@ -152,7 +152,7 @@ fn draw_keyspace(sketch: &mut Sketch, area: Area, visited: u32, request: u32) {
         } else {
             Look::Plain
         };
-        tile(sketch, cell, look);
+        draw_tile(sketch, cell, look);
     }
     sketch.label(Text::name("memory").over(Text::soft("all keys")), Place::below(area));
 }
@@ -208,7 +208,7 @@ pub fn draw_pipeline(sketch: &mut Sketch, body: Area, lab: &Lab) -> PointedNote 
                 at(trip.leaves + one_way, 0.0).up(sketch.em),
                 at(trip.returns - one_way, 0.0),
             );
-            tile(sketch, work.padded(-THIN, 0.0), Look::Solid(Token::Orange));
+            draw_tile(sketch, work.padded(-THIN, 0.0), Look::Solid(Token::Orange));
         }
     }
 

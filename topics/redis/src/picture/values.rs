@@ -1,6 +1,6 @@
 //! Keys with their values, and two sets that overlap.
 
-use super::{PointedNote, cell, chip, make_clickable};
+use super::{PointedNote, draw_cell, draw_chip, make_clickable};
 use crate::lab::console::Console;
 use crate::lab::items::Item;
 use crate::model::Bytes;
@@ -34,7 +34,7 @@ pub fn draw_keys(
 
     let columns = shown.len().div_ceil(2).max(1);
     let mut note = None;
-    let grid = chip(sketch, body).grid(columns, 2, sketch.em);
+    let grid = draw_chip(sketch, body).grid(columns, 2, sketch.em);
     for (index, (area, (key, value))) in grid.cells().zip(shown).enumerate() {
         make_clickable(sketch, area, items, key);
         let [head, room] =
@@ -84,7 +84,7 @@ fn draw_value(sketch: &mut Sketch, room: Area, value: &Value) {
                 );
             }
             Value::Hash(_) => {
-                cell(sketch, room.row(index, items.len()), Look::Tinted(Token::Orange), item)
+                draw_cell(sketch, room.row(index, items.len()), Look::Tinted(Token::Orange), item)
             }
             Value::Set(_) => {
                 let ball = room.scaled(0.8).column(index, items.len());
@@ -99,7 +99,12 @@ fn draw_value(sketch: &mut Sketch, room: Area, value: &Value) {
                 );
             }
             _ => {
-                cell(sketch, column.flattened_to(0.6 * room.h), Look::Tinted(Token::Pink), item);
+                draw_cell(
+                    sketch,
+                    column.flattened_to(0.6 * room.h),
+                    Look::Tinted(Token::Pink),
+                    item,
+                );
                 if index > 0 {
                     sketch.arrow(
                         column.left_middle().left(sketch.em),

@@ -5,7 +5,7 @@
 //! server's row. Acks leave a leader along its *lane*, the strip above its log.
 
 use super::layout::IconPlace;
-use super::network::{quiet_wire, rounded};
+use super::network::{quiet_wire, rounded_path};
 use super::strips::Strips;
 use super::{Extra, LEFTWARDS, Server, Stage};
 use crate::World;
@@ -60,16 +60,16 @@ pub fn draw_wires(sketch: &mut Sketch, stage: &Stage) {
         for server in
             stage.servers().filter(|server| !world.network.is_cut(CLIENTS[client], server.id))
         {
-            sketch.path(&rounded(sketch, &read_route(stage, client, server)), wire);
+            sketch.path(&rounded_path(sketch, &read_route(stage, client, server)), wire);
             if server.has_ack_lane() && stage.shows(Extra::Gate) {
                 sketch.path(
-                    &rounded(sketch, &lane_route(stage, client, server, server.row.log.x)),
+                    &rounded_path(sketch, &lane_route(stage, client, server, server.row.log.x)),
                     wire,
                 );
             }
             if server.is_leading() && client == 0 && stage.layout.write_loop.is_some() {
                 let route = write_route(stage, client, server);
-                sketch.path(&rounded(sketch, &route), wire);
+                sketch.path(&rounded_path(sketch, &route), wire);
                 if let Some(&end) = route.last() {
                     sketch.chevron(end, MARK_ARM * sketch.em, LEFTWARDS, WIRE);
                 }
@@ -147,7 +147,7 @@ pub fn draw_ack_trails(sketch: &mut Sketch, stage: &Stage, strips: &Strips) {
         let mut route = lane_route(stage, write.client, leader, x);
         route.push(Point::new(x, leader.row.log.y));
         sketch.path(
-            &rounded(sketch, &route),
+            &rounded_path(sketch, &route),
             Style::line(Ink::with_alpha(Token::Green, 190), MEDIUM),
         );
         let halfway = strips.free_from(leader).midpoint(x).min(x - CLEAR_OF_GATE * sketch.em);
@@ -195,13 +195,13 @@ fn draw_read_trail(
 
     if asked.id != server.id {
         sketch.path(
-            &rounded(sketch, &read_route(stage, read.client, asked)),
+            &rounded_path(sketch, &read_route(stage, read.client, asked)),
             Style::line(Token::Ink, THIN).dashed(),
         );
         strips.label(sketch, asked, Text::tag("forwarded", Look::Plain));
     }
     sketch.path(
-        &rounded(sketch, &read_route(stage, read.client, server)),
+        &rounded_path(sketch, &read_route(stage, read.client, server)),
         Style::line(colour, THICK),
     );
 

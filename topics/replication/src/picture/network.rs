@@ -18,7 +18,7 @@ pub fn quiet_wire() -> Style {
     Style::line(Token::Line, MEDIUM)
 }
 
-pub fn rounded(sketch: &Sketch, points: &[Point]) -> Path {
+pub fn rounded_path(sketch: &Sketch, points: &[Point]) -> Path {
     const BEND: Em = Em(0.8);
     Path::rounded(points, BEND * sketch.em)
 }
@@ -63,7 +63,7 @@ pub fn draw_stream(sketch: &mut Sketch, stage: &Stage) {
     for id in (world.settings.servers()..).take(layout.watchers.len()) {
         let mut points = branch(stage, id);
         points.insert(0, last_row.on_log(layout.trunk_x()));
-        sketch.path(&rounded(sketch, &points), Style::line(Token::Line, THICK));
+        sketch.path(&rounded_path(sketch, &points), Style::line(Token::Line, THICK));
     }
 
     let newest = leaders(world).map(|(_, replica)| replica.epoch).max();

@@ -217,7 +217,9 @@ fn out_of_reach(stage: &Stage) -> Option<Note> {
 fn after_key_event(stage: &Stage) -> Option<Note> {
     let world = stage.world;
     match fresh_key_event(world)? {
-        KeyEvent::Promoted(id) => two_leaders(stage).or_else(|| promoted(stage, stage.server(id)?)),
+        KeyEvent::Promoted(id) => {
+            two_leaders(stage).or_else(|| promotion_note(stage, stage.server(id)?))
+        }
         KeyEvent::SteppedDown(id) => stepped_down(stage, stage.server(id)?),
         KeyEvent::Dropped(id) => {
             let gap = (*world.record.gaps.get(usize::from(id))?)?;
@@ -241,7 +243,7 @@ fn after_key_event(stage: &Stage) -> Option<Note> {
     }
 }
 
-fn promoted(stage: &Stage, leader: Server) -> Option<Note> {
+fn promotion_note(stage: &Stage, leader: Server) -> Option<Note> {
     let world = stage.world;
     let name = world.title(leader.id);
     let is_unpromised = |(value, write): &(u32, &Write)| {

@@ -295,7 +295,7 @@ fn route(sketch: &Sketch, stage: &Stage, flight: &Flight) -> Option<Path> {
         }
         _ => between_nodes(stage, flight),
     };
-    (points.len() >= 2).then(|| network::rounded(sketch, &points))
+    (points.len() >= 2).then(|| network::rounded_path(sketch, &points))
 }
 
 /// The way over the trunk. It keeps clear of the logs at both ends, and a copy ends in its own

@@ -113,7 +113,7 @@ fn draw_van(sketch: &mut Sketch, room: Area, look: Look, number: &str) {
 }
 
 /// An order's number on a disc of its colour.
-fn order_disc(sketch: &mut Sketch, area: Area, order: u32) {
+fn draw_order_disc(sketch: &mut Sketch, area: Area, order: u32) {
     let radius = (area.h / 2.0).min(ORDER_DISC_RADIUS * sketch.em);
     sketch.circle(area.middle(), radius, Style::filled(colour(order)));
     sketch.label(

@@ -5,8 +5,8 @@
 //! leftwards through the broker (a pipe) to shipping, where each parcel is a van.
 
 use super::{
-    ENVELOPE_ASPECT, VAN_ASPECT, colour, crash_mark, draw_van, latest, machine_look, order_disc,
-    tables, wire_style,
+    ENVELOPE_ASPECT, VAN_ASPECT, colour, crash_mark, draw_order_disc, draw_van, latest,
+    machine_look, tables, wire_style,
 };
 use crate::model::Downtime;
 use crate::model::outbox::{Handling, Outbox, Publish, Relay};
@@ -153,7 +153,7 @@ fn draw_relay(sketch: &mut Sketch, gear: Area, database: Area, outbox: &Outbox) 
     let source = if reads_log { database.point(1.0, LOG) } else { database.right_middle() };
     sketch.arrow(source, gear.middle().towards(source, gear.w / 2.0), wire_style());
     if let Relay::Publishing(id) | Relay::Acknowledged(id) = outbox.relay {
-        order_disc(sketch, gear, id);
+        draw_order_disc(sketch, gear, id);
     } else if outbox.publish == Publish::LastId && !outbox.relay_downtime.is_down() {
         let bound = format!("> {}", outbox.tables.last_id);
         sketch.label(

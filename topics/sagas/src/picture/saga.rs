@@ -97,7 +97,7 @@ fn action_note(saga: &Saga) -> Option<Text> {
         let captions::Caption { head, text, .. } = captions::of_saga(saga, news.happening);
         return Some(Text::note(&format!("{head}. {text}")).or(&format!("{head}.")));
     }
-    Some(Text::note(&(words::armed(saga.next_fault?) + ".")))
+    Some(Text::note(&(words::announce_armed_fault(saga.next_fault?) + ".")))
 }
 
 /// The most notable fact about a service, and that service.

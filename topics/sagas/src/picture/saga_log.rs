@@ -3,7 +3,7 @@
 //! An orchestrator's row has a pill for each of the three steps, joined by arrows forward and,
 //! after a failure, back. In a choreography, the row is a single pill with the order's status.
 
-use super::{CRASH_BADGE_RADIUS, colour, crash_mark, latest, machine_look, order_disc};
+use super::{CRASH_BADGE_RADIUS, colour, crash_mark, draw_order_disc, latest, machine_look};
 use crate::model::books::{Line, Outcome, Repeat};
 use crate::model::saga::{Node, Order, STEPS, Saga, Status, TIMEOUT};
 use crate::subjects::ORDERS;
@@ -87,7 +87,7 @@ fn draw_order(sketch: &mut Sketch, row: Area, saga: &Saga, order: Order) {
         [0, 1, 2].map(|step| row.column(step, STEPS.into()).narrowed_to(width));
     let number = row.left_part(first.x - row.x);
     if saga.orders.len() > 1 {
-        order_disc(sketch, number.inset(sketch.space.tiny).fitted(1.0), order.number);
+        draw_order_disc(sketch, number.inset(sketch.space.tiny).fitted(1.0), order.number);
     }
 
     let colour = colour(order.number);

@@ -2,7 +2,7 @@
 //! “Cache” above “95% hits”. A parameter `line` names a line of the sheet (see `crate::sheet`).
 
 use super::Picture;
-use crate::sheet::rounded;
+use crate::sheet::format_three_digits;
 use crate::stages::Stage;
 use draw::scene::Token;
 use explainer::grouped;
@@ -73,7 +73,7 @@ impl Picture<'_> {
 
     /// A number of the sheet, with three digits.
     pub(super) fn format_value(&self, line: &str) -> String {
-        rounded(self.world.estimate.value(line))
+        format_three_digits(self.world.estimate.value(line))
     }
 
     /// A whole number of the sheet, with all its digits.

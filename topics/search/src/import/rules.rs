@@ -5,7 +5,7 @@ use crate::model::{Segment, Tokenizer};
 use explainer::own_data::{Finding, Rule};
 use explainer::words::{count, listed, shortened};
 
-pub const RULES: &[Rule<Collection>] = &[markup, terms, split_word, unindexed];
+pub const RULES: &[Rule<Collection>] = &[markup, terms, split_word, unindexed_fields];
 
 const MOST_NAMED: usize = 3;
 const MAX_WORD_LENGTH: usize = 30;
@@ -46,7 +46,7 @@ fn split_word(collection: &Collection) -> Option<Finding> {
     )
 }
 
-fn unindexed(collection: &Collection) -> Option<Finding> {
+fn unindexed_fields(collection: &Collection) -> Option<Finding> {
     let fields = match collection.unindexed.len() {
         0 => return None,
         1..=MOST_NAMED => listed(&collection.unindexed),

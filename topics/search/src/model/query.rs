@@ -59,7 +59,7 @@ impl Query {
         let mut parser = Parser { symbols, tokenizer, words: Vec::new(), phrases: Vec::new() };
         let expression = parser.expression(0)?;
         match parser.symbols.next() {
-            Some(symbol) => Err(misplaced(&symbol)),
+            Some(symbol) => Err(misplaced_symbol_message(&symbol)),
             None if parser.words.len() > MOST_WORDS => {
                 Err(format!("a query may have at most {MOST_WORDS} words"))
             }
@@ -124,7 +124,7 @@ fn quoted_text(letters: &mut Peekable<impl Iterator<Item = char>>) -> Result<Str
 }
 
 /// The message for a symbol that follows a complete expression.
-fn misplaced(symbol: &Symbol) -> String {
+fn misplaced_symbol_message(symbol: &Symbol) -> String {
     match symbol {
         Symbol::Punctuation(')') => "a closing bracket has no opening one; remove it",
         Symbol::Punctuation('*' | '+') => "* and + must follow a word, as in riv*",
@@ -162,7 +162,7 @@ impl Parser {
             let inner = self.expression(0)?;
             return match self.symbols.next() {
                 Some(Symbol::Punctuation(')')) => Ok(inner),
-                Some(symbol) => Err(misplaced(&symbol)),
+                Some(symbol) => Err(misplaced_symbol_message(&symbol)),
                 None => Err("a bracket is not closed; add )".into()),
             };
         }

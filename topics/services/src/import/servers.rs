@@ -32,7 +32,7 @@ enum Block {
 }
 
 /// nginx drops a backslash before a quote or another backslash, even in a regular expression.
-pub fn unescaped(word: &str) -> String {
+pub fn unescape(word: &str) -> String {
     let word = TEMPLATE_TAGS.into_iter().fold(word.into(), with_placeholders);
     word.split(r"\\")
         .map(|part| part.replace("\\\"", "\"").replace("\\'", "'"))
@@ -167,7 +167,7 @@ fn statement(
     words: &[String],
     ending: Ending,
 ) -> Result<Block, String> {
-    let words: Vec<_> = words.iter().map(|word| unescaped(word)).collect();
+    let words: Vec<_> = words.iter().map(|word| unescape(word)).collect();
     let (Block::Server(_) | Block::Location(_), [name, arguments @ ..]) =
         (within, words.as_slice())
     else {

@@ -5,7 +5,7 @@
 //! level. `directive.word(0)` is a directive's name, and `word(1)` its first argument.
 
 use super::pattern;
-use super::servers::{split_heading, unescaped};
+use super::servers::{split_heading, unescape};
 use crate::model::routing::{Location, Modifier, OTHER_PASSES};
 use crate::world::locations::{check_path, sample_path};
 use explainer::own_data::{Finding, Located, Span, Text};
@@ -153,7 +153,7 @@ impl Site {
             for directive in block.directives.iter_mut().chain([&mut block.opening]) {
                 code_lines.extend(directive.spans.iter().map(|at| at.line));
                 for word in &mut directive.words {
-                    *word = unescaped(&word[..word.floor_char_boundary(MAX_WORD_LENGTH)]);
+                    *word = unescape(&word[..word.floor_char_boundary(MAX_WORD_LENGTH)]);
                 }
             }
             is_shortened |= block.directives.len() > MOST_DIRECTIVES;

@@ -2,7 +2,7 @@
 //! threads, and the services. A busy thread is a bar with a wire to the service that it waits for.
 //! The *bulkhead*, a limit on the threads that Photos may hold, is a wall between the bars.
 
-use super::{Frame, Note, alarming, handle, panel, panel_content, share_left, traffic};
+use super::{Frame, Note, alarming, draw_panel, handle, panel_content, share_left, traffic};
 use crate::actions::toggle_photos;
 use crate::subjects::{SERVICE_COLOURS, SubjectKind, nth};
 use crate::world::bulkhead::{Bulkhead, CALL_TIME, ORDERS, PHOTOS, SERVICES, THREADS};
@@ -40,7 +40,7 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, bulkhead: &Bulkhead) -> Note {
         let shift = if thread < limit { 0.0 } else { wall_height };
         pool.top_part(pool.h - wall_height).row(thread, THREADS).moved(0.0, shift)
     };
-    panel(sketch, gateway, Text::name("Gateway’s threads").or("Threads"));
+    draw_panel(sketch, gateway, Text::name("Gateway’s threads").or("Threads"));
     for (thread, call) in bulkhead.threads.iter().enumerate() {
         let bar = slot(thread).padded(sketch.space.small, slot(thread).h / 7.0);
         let corner = CELL_CORNER * sketch.em;
@@ -85,8 +85,8 @@ fn draw_requests(sketch: &mut Sketch, frame: Frame, bulkhead: &Bulkhead, service
     let road =
         frame.area.flattened_to(traffic::LANE_WIDTH * sketch.em).padded(sketch.space.large, 0.0);
     let route = Path::through([road.left_middle(), road.right_middle()]);
-    traffic::lane(sketch, &route, Some(colour));
-    traffic::requests(sketch, frame, service, &route, colour);
+    traffic::draw_lane(sketch, &route, Some(colour));
+    traffic::draw_requests(sketch, frame, service, &route, colour);
 
     sketch.label(Text::soft(&format!("for {}", SERVICES[service])), Place::above(road));
     let refused = format!("{} refused", bulkhead.refused[service]);

@@ -2,7 +2,7 @@
 //! are the three instances, and on the right is the source of the list: a registry with a countdown
 //! for each lease, or a file that somebody must edit. A dashed arrow brings updates to the gateway.
 
-use super::{Frame, Note, alarming, handle, panel, panel_content, share_left, traffic};
+use super::{Frame, Note, alarming, draw_panel, handle, panel_content, share_left, traffic};
 use crate::actions::{lose, toggle_instance};
 use crate::settings::List;
 use crate::subjects::{SubjectKind, instance_name, nth};
@@ -40,7 +40,7 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, discovery: &Discovery) -> Note {
     } else {
         Text::name("File")
     };
-    let entries = panel(sketch, source, title);
+    let entries = draw_panel(sketch, source, title);
     let gateway =
         gateway.in_row(entries).flattened_to((GATEWAY_HEIGHT * sketch.em).min(entries.h * 0.8));
     let rows = entries.grid(1, INSTANCES, sketch.space.small);
@@ -54,8 +54,8 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, discovery: &Discovery) -> Note {
         let from = gateway.in_row(list.row(index, INSTANCES)).right_middle();
         let route = traffic::sweep(from, rack.left_middle().left(THIN));
         let colour = if is_dead { Token::Red } else { Token::Blue };
-        traffic::lane(sketch, &route, instance.is_listed.then_some(colour));
-        traffic::requests(sketch, frame, index, &route, Token::Blue);
+        traffic::draw_lane(sketch, &route, instance.is_listed.then_some(colour));
+        traffic::draw_requests(sketch, frame, index, &route, Token::Blue);
 
         sketch.hit_area(rack, nth(SubjectKind::Instance, index), &instance_name(index));
         sketch.server(rack, if is_dead { Look::Down } else { Look::Tinted(Token::Blue) });
@@ -89,7 +89,7 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, discovery: &Discovery) -> Note {
 
 /// The gateway, with a line for each instance. A dead one that is still listed is red.
 fn draw_list(sketch: &mut Sketch, gateway: Area, discovery: &Discovery) {
-    let list = panel(sketch, gateway, Text::name("Gateway’s list").or("Gateway"));
+    let list = draw_panel(sketch, gateway, Text::name("Gateway’s list").or("Gateway"));
     sketch.hit_area(list, nth(SubjectKind::List, 0), "The gateway’s list");
     for (index, instance) in discovery.instances.iter().enumerate() {
         let line = list.row(index, INSTANCES).inset(sketch.space.tiny);

@@ -4,7 +4,7 @@
 //! the new services on them, and the monolith, whose parts empty as their requests move away. A
 //! `share` is the percentage of a route's requests that go to its service.
 
-use super::{Frame, Note, bands, panel, panel_content, panel_title, shop, traffic};
+use super::{Frame, Note, bands, draw_panel, panel_content, panel_title, shop, traffic};
 use crate::settings::{Action, Setting, Settings, Show, Tls};
 use crate::subjects::{ROUTE_COLOURS, SubjectKind, nth};
 use crate::world::World;
@@ -121,7 +121,7 @@ pub(super) fn draw(
         shares[route] = percent;
     }
 
-    for (number, at) in traffic::inflow(sketch, layout.users, frame.at) {
+    for (number, at) in traffic::draw_inflow(sketch, layout.users, frame.at) {
         draw_request(
             sketch,
             at,
@@ -138,7 +138,7 @@ pub(super) fn draw(
         draw_lanes(sketch, frame, &layout, route, share);
     }
     draw_gateway(sketch, layout.gateway, matches!(tls, Tls::End | Tls::Again));
-    let parts = panel(sketch, layout.monolith, Text::name("Monolith"));
+    let parts = draw_panel(sketch, layout.monolith, Text::name("Monolith"));
     for (route, share) in shares.into_iter().enumerate() {
         draw_route(sketch, &layout, route, share);
         draw_monolith_part(sketch, parts.in_row(layout.cards[route]), route, share);
@@ -207,7 +207,7 @@ fn draw_icon(sketch: &mut Sketch, area: Area, route: usize) {
 /// A dot, or a padlock for a request whose route cannot be seen.
 fn draw_request(sketch: &mut Sketch, at: Point, colour: Option<Token>) {
     if let Some(colour) = colour {
-        return traffic::dot(sketch, at, colour);
+        return traffic::draw_dot(sketch, at, colour);
     }
     let lock = Area::around(at, LOCK_WIDTH * sketch.em, LOCK_WIDTH * sketch.em);
     sketch.padlock(lock, Token::Orange, Shackle::Closed);

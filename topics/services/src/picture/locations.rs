@@ -42,13 +42,13 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, locations: &Locations) -> Note {
             _ => Look::Plain,
         };
         let route = traffic::sweep(entry.right_middle(), card.left_middle());
-        traffic::lane(sketch, &route, chosen.map(|_| Token::Blue));
+        traffic::draw_lane(sketch, &route, chosen.map(|_| Token::Blue));
         if let Some(lookup) = chosen {
             if matches!(lookup.routed, Some((_, Outcome::Redirected))) {
                 draw_redirect(sketch, card, entry);
             }
             let progress = 1.0 - share_left(lookup.at + traffic::FLIGHT, frame.at, traffic::FLIGHT);
-            traffic::dot(sketch, route.point_at(0.9 * progress), Token::Blue);
+            traffic::draw_dot(sketch, route.point_at(0.9 * progress), Token::Blue);
         }
         sketch.hit_area(
             card,

@@ -103,7 +103,7 @@ fn panel_content(sketch: &Sketch, area: Area) -> Area {
 }
 
 /// A grey box with a title. Returns the room below the title.
-fn panel(sketch: &mut Sketch, area: Area, title: Text) -> Area {
+fn draw_panel(sketch: &mut Sketch, area: Area, title: Text) -> Area {
     let (head, content) = panel_rooms(sketch, area);
     sketch.card(area, CARD_CORNER * sketch.em, Look::Plain);
     sketch.label(title, Place::inside(head));

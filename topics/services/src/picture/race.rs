@@ -94,6 +94,6 @@ fn draw_design(
             sketch.line(from, head, Style::line(Token::Blue, MEDIUM));
         }
     }
-    super::traffic::dot(sketch, head, Token::Blue);
+    super::traffic::draw_dot(sketch, head, Token::Blue);
     lookup
 }

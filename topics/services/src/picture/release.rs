@@ -38,8 +38,8 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, release: &Release) -> Note {
         ],
     );
     if is_wide {
-        for (_, at) in traffic::inflow(sketch, users, frame.at) {
-            traffic::dot(sketch, at, Token::Soft);
+        for (_, at) in traffic::draw_inflow(sketch, users, frame.at) {
+            traffic::draw_dot(sketch, at, Token::Soft);
         }
     }
 
@@ -55,8 +55,8 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, release: &Release) -> Note {
             let is_used = release.gets_requests(index, frame.world.last_tick, settings.strategy);
             let fails = has_bug || release.instances[index].phase == Phase::Stopped;
             let lane_colour = if fails { Token::Red } else { colour(index) };
-            traffic::lane(sketch, &route, is_used.then_some(lane_colour));
-            traffic::requests(sketch, frame, index, &route, colour(index));
+            traffic::draw_lane(sketch, &route, is_used.then_some(lane_colour));
+            traffic::draw_requests(sketch, frame, index, &route, colour(index));
             draw_instance(sketch, Frame { area: row, ..frame }, release, index);
         }
 

@@ -35,12 +35,12 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, shop: &Shop) -> Note {
         let clearance = traffic::LANE_WIDTH * sketch.em / 2.0;
         let route = Path::at(user.top_middle().up(clearance)).sweep_upright_to(entrance);
         sketch.person(user.middle(), user.h, colour);
-        traffic::lane(
+        traffic::draw_lane(
             sketch,
             &route,
             Some(if shop.answers(part, build) { colour } else { Token::Red }),
         );
-        traffic::requests(sketch, frame, part, &route, colour);
+        traffic::draw_requests(sketch, frame, part, &route, colour);
 
         for copy in 0..copies(part, settings) {
             let cell = grid.at(part, copy);

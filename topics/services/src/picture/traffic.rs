@@ -22,7 +22,7 @@ pub fn sweep(from: Point, to: Point) -> Path {
     Path::at(from).sweep_to(to)
 }
 
-pub fn users(sketch: &mut Sketch, middle: Point) {
+pub fn draw_users(sketch: &mut Sketch, middle: Point) {
     let size = PERSON * sketch.em;
     sketch.person(middle, size, Token::Soft);
     sketch.label(Text::soft("users"), Place::below(Area::around(middle, size, size)));
@@ -30,12 +30,12 @@ pub fn users(sketch: &mut Sketch, middle: Point) {
 
 /// Users at the left of an area, and their road to its right edge. Returns the coming requests'
 /// numbers and places.
-pub fn inflow(sketch: &mut Sketch, area: Area, at: Micros) -> Vec<(u64, Point)> {
+pub fn draw_inflow(sketch: &mut Sketch, area: Area, at: Micros) -> Vec<(u64, Point)> {
     let (people, road) = match sketch.size {
         Size::Phone => (area.moved(0.0, -2.0 * (PERSON * sketch.em)), area),
         _ => area.split_left(USERS_WIDTH * sketch.em),
     };
-    users(sketch, people.middle());
+    draw_users(sketch, people.middle());
     let road = road.flattened_to(LANE_WIDTH * sketch.em * INFLOW_ROWS as f32);
     sketch.rect(road, 0.0, Style::filled(tint(Token::Soft)));
     let road = road.padded(2.0 * (REQUEST_RADIUS * sketch.em), 0.0);
@@ -49,12 +49,12 @@ pub fn inflow(sketch: &mut Sketch, area: Area, at: Micros) -> Vec<(u64, Point)> 
     (at / TICK..at / TICK + seen).map(place).collect()
 }
 
-pub fn dot(sketch: &mut Sketch, at: Point, colour: Token) {
+pub fn draw_dot(sketch: &mut Sketch, at: Point, colour: Token) {
     sketch.circle(at, REQUEST_RADIUS * sketch.em, Style::filled(colour));
 }
 
 /// A lane in use has a colour. One that is not is a dashed line.
-pub fn lane(sketch: &mut Sketch, route: &Path, colour: Option<Token>) {
+pub fn draw_lane(sketch: &mut Sketch, route: &Path, colour: Option<Token>) {
     let unused = Style::line(Token::Line, THIN).dashed();
     sketch.path(
         route,
@@ -73,14 +73,18 @@ pub fn travelling(frame: Frame<'_>, lane: usize) -> impl Iterator<Item = (&Reque
     })
 }
 
-pub fn requests(sketch: &mut Sketch, frame: Frame, lane: usize, route: &Path, colour: Token) {
+pub fn draw_requests(sketch: &mut Sketch, frame: Frame, lane: usize, route: &Path, colour: Token) {
     for (request, share) in travelling(frame, lane) {
         if request.has_failed {
             sketch.cross(route.point_at(share), REQUEST_RADIUS * sketch.em);
         } else {
             // Requests travel in two rows, so that those on a busy lane stay apart.
             let side = if (request.at / TICK).is_multiple_of(2) { 0.8 } else { -0.8 };
-            dot(sketch, route.point_at(share).down(side * (REQUEST_RADIUS * sketch.em)), colour);
+            draw_dot(
+                sketch,
+                route.point_at(share).down(side * (REQUEST_RADIUS * sketch.em)),
+                colour,
+            );
         }
     }
 }

@@ -3,7 +3,7 @@
 use super::{Experiment, Focus, Union, Verb, items};
 use crate::model::Summary;
 use crate::settings::Method;
-use crate::words::{brief, listed};
+use crate::words::{brief, list_in_words};
 use explainer::words::{bytes, count, number, percent};
 
 /// A headline, and a sentence with the numbers.
@@ -40,7 +40,7 @@ impl Focus {
                 names.push(brief(other));
             }
         }
-        listed(&names)
+        list_in_words(&names)
     }
 }
 
@@ -134,7 +134,11 @@ impl Experiment {
             Summary::Bloom(_) | Summary::Counting(_) => {
                 let places: Vec<_> =
                     self.summary.places(&focus.item).into_iter().map(number).collect();
-                format!("Each hash function chooses a {}: {}.", self.cell_noun(), listed(&places))
+                format!(
+                    "Each hash function chooses a {}: {}.",
+                    self.cell_noun(),
+                    list_in_words(&places)
+                )
             }
             Summary::CountMin(..) => "In each row, a hash function chooses one counter.".into(),
             Summary::HyperLogLog(registers) => {

@@ -181,7 +181,7 @@ fn draw_shares(
             sketch.lines(1).optional(),
         ];
         let [over, bars, under] = lane.rows(0.0, tracks);
-        let bar = split_bar(sketch, bars, room / most.max(1) as f32, own, *value);
+        let bar = draw_split_bar(sketch, bars, room / most.max(1) as f32, own, *value);
         sketch.label(Text::name(&number(*value)), Place::right_of(bar));
         if row == winner {
             for (name, share, ink, line) in
@@ -199,7 +199,7 @@ fn draw_shares(
 }
 
 /// A bar from the left of a row, of which the true count has the item's colour. Returns the bar.
-fn split_bar(sketch: &mut Sketch, row: Area, unit: f32, truth: u32, estimate: u32) -> Area {
+fn draw_split_bar(sketch: &mut Sketch, row: Area, unit: f32, truth: u32, estimate: u32) -> Area {
     let bar = row.left_part(unit * estimate as f32);
     let (own, foreign) = bar.split_left(unit * truth as f32);
     for (part, colour) in [(own, FOLLOWED), (foreign, OTHERS)] {
@@ -232,7 +232,7 @@ fn draw_top(sketch: &mut Sketch, stage: &Stage, area: Area, ranked: &[(&str, u32
         let [name, bar, counts] =
             card.padded(sketch.space.small, 0.0).rows(sketch.space.tiny, tracks);
         sketch.label(sketch.clipped(Text::new(item).small(), name.w), Place::inside(name));
-        split_bar(sketch, bar, bar.w / highest, truth, *estimate);
+        draw_split_bar(sketch, bar, bar.w / highest, truth, *estimate);
         let text = Text::soft(&format!("{}, true {}", number(*estimate), number(truth)))
             .or(&number(*estimate));
         sketch.label(text.optional(), Place::inside(card.in_row(counts)));

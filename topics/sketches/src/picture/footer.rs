@@ -53,7 +53,13 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, area: Area, panels: &[Panel]) {
 }
 
 /// Writes a panel's title and its figure. Returns the room for its shape, and for a legend below.
-fn heading(sketch: &mut Sketch, area: Area, title: &str, figure: &str, colour: Token) -> [Area; 2] {
+fn draw_heading(
+    sketch: &mut Sketch,
+    area: Area,
+    title: &str,
+    figure: &str,
+    colour: Token,
+) -> [Area; 2] {
     const FIGURE_SCALE: f32 = 1.15;
     let [head, body, legend] =
         area.rows(0.0, [sketch.lines(1), Track::rest(), Track::fixed(sketch.em)]);
@@ -152,7 +158,7 @@ fn draw_gauge(sketch: &mut Sketch, stage: &Stage, area: Area) {
     let title = if is_unknown && stage.focus.is_none() { "Count of an item" } else { &gauge.title };
     sketch.hit_area(area, GAUGE, "The error");
     let [body, legend] =
-        heading(sketch, area, title, if is_unknown { "?" } else { &gauge.figure }, colour);
+        draw_heading(sketch, area, title, if is_unknown { "?" } else { &gauge.figure }, colour);
     let track =
         body.padded(ESTIMATE_RADIUS * sketch.em, 0.0).flattened_to(SCALE_HEIGHT * sketch.em);
     sketch.rect(track, CELL_CORNER * sketch.em, Style::filled(Token::Line));
@@ -199,7 +205,7 @@ fn draw_history(sketch: &mut Sketch, stage: &Stage, area: Area) {
         Method::Frugal | Method::DdSketch => ("Error so far, in ms", rounded),
     };
 
-    let [plot, foot] = heading(sketch, area, title, &words(last.error), FOLLOWED);
+    let [plot, foot] = draw_heading(sketch, area, title, &words(last.error), FOLLOWED);
     let plot = plot.inset(sketch.space.tiny);
     let end = history.iter().map(|sample| sample.items).fold(experiment.length().max(1), u32::max);
     let highest = |sample: &Sample| sample.error.max(sample.promised.unwrap_or(0.0));
@@ -230,7 +236,7 @@ fn draw_memory(sketch: &mut Sketch, stage: &Stage, area: Area) {
     const MIN_BAR_LENGTH_PX: f32 = 2.0;
     let own = stage.now.used_bytes();
     let exact = stage.now.exact_bytes();
-    let [body, legend] = heading(sketch, area, "Memory", &bytes(own), FOLLOWED);
+    let [body, legend] = draw_heading(sketch, area, "Memory", &bytes(own), FOLLOWED);
     let rows = body.padded(0.0, sketch.space.tiny).flattened_to(BARS_HEIGHT * sketch.em).grid(
         1,
         2,

@@ -10,7 +10,7 @@ use sketch::{Em, Look, Place, Sketch, Text, Track};
 const MIN_ENTRY_WIDTH: Em = Em(7.5);
 
 pub fn draw(sketch: &mut Sketch, stage: &Stage, id: NodeId, node: &Node) {
-    let inner = parts::card(sketch, stage, id, Some(Token::Blue));
+    let inner = parts::draw_card(sketch, stage, id, Some(Token::Blue));
     let [head, body] = inner.rows(sketch.space.tiny, [sketch.lines(1), Track::rest()]);
     let role = if successor(stage) == Some(id) {
         "new leader"
@@ -45,7 +45,7 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, id: NodeId, node: &Node) {
             if stage.world.is_up(id) { Look::Tinted(Token::Blue) } else { Look::Down },
         );
     }
-    parts::log(sketch, stage, id, node, log);
+    parts::draw_log(sketch, stage, id, node, log);
 }
 
 /// The coordinator that has reached an outcome in place of the first one, which is down.

@@ -59,7 +59,7 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, id: NodeId, node: &Node) {
     sketch
         .label(Text::name(&balance).or(&balance.replace(' ', "")).shrinking(), Place::inside(base));
     if stage.shows_timers {
-        parts::timeout_ring(
+        parts::draw_timeout_ring(
             sketch,
             roof.top_part(sketch.em).right_part(sketch.em),
             parts::patience(stage, id),
@@ -67,9 +67,9 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, id: NodeId, node: &Node) {
     }
 
     if has_log {
-        parts::log(sketch, stage, id, node, log.moved(0.0, sketch.space.tiny));
+        parts::draw_log(sketch, stage, id, node, log.moved(0.0, sketch.space.tiny));
     }
-    parts::queue(sketch, stage, id, stage.layout.queue(id));
+    parts::draw_queue(sketch, stage, id, stage.layout.queue(id));
 }
 
 fn status(stage: &Stage, id: NodeId, state: State) -> (Text, Token) {

@@ -51,7 +51,7 @@ fn about_decision(stage: &Stage) -> (NodeId, &'static str) {
     }
     let is_decided = record::state(stage.world, COORDINATOR).outcome().is_some();
     let words = match (stage.world.is_up(COORDINATOR), is_decided) {
-        (true, true) if record::blocked(stage.world).is_empty() => {
+        (true, true) if record::blocked_participants(stage.world).is_empty() => {
             "@ has decided, and told the banks."
         }
         (true, true) => "This one write decides for all banks.",
@@ -77,7 +77,7 @@ fn note(stage: &Stage) -> (NodeId, &'static str) {
     if let Some(note) = cause(stage) {
         return note;
     }
-    match record::blocked(world).last() {
+    match record::blocked_participants(world).last() {
         Some(&id) => about_doubt(stage, id),
         None => without_doubt(stage),
     }

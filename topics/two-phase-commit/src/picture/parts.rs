@@ -13,12 +13,12 @@ use draw::scene::{Ink, Token};
 use sketch::sizes::{BADGE_RADIUS, CARD_CORNER, ICON, THIN};
 use sketch::{Area, Em, Look, Place, Sketch, Style, Text, WIRE, faded};
 
-/// The look of a crashed node. Its `crash_badge` is drawn separately, because a small icon has no
+/// The look of a crashed node. Its crash badge is drawn separately, because a small icon has no
 /// room for it beside its name.
 pub const CRASHED: Look = Look::Ghost(Token::Soft);
 
 /// Draws a node's card, and returns the room inside it.
-pub fn card(sketch: &mut Sketch, stage: &Stage, id: NodeId, colour: Option<Token>) -> Area {
+pub fn draw_card(sketch: &mut Sketch, stage: &Stage, id: NodeId, colour: Option<Token>) -> Area {
     let style = if !stage.world.is_up(id) {
         Style::filled(Token::Wash).outlined(Token::Red, THIN).dashed()
     } else if let Some(colour) = colour {
@@ -32,18 +32,18 @@ pub fn card(sketch: &mut Sketch, stage: &Stage, id: NodeId, colour: Option<Token
 }
 
 /// The text in a size that suits the height of an area.
-pub fn sized(sketch: &Sketch, text: Text, area: Area) -> Text {
+pub fn scale_to_height(sketch: &Sketch, text: Text, area: Area) -> Text {
     const SHARE_OF_HEIGHT: f32 = 0.48;
     const MAX_TEXT_SCALE: f32 = 1.2;
     text.scaled((SHARE_OF_HEIGHT * area.h / sketch.em).min(MAX_TEXT_SCALE)).shrinking()
 }
 
-pub fn database(sketch: &mut Sketch, stage: &Stage, id: NodeId, area: Area, look: Look) {
+pub fn draw_database(sketch: &mut Sketch, stage: &Stage, id: NodeId, area: Area, look: Look) {
     const MOST_HEIGHT_PER_WIDTH: f32 = 1.15;
     sketch.database(area.flattened_to(MOST_HEIGHT_PER_WIDTH * area.w), look, &stage.world.name(id));
 }
 
-pub fn crash_badge(sketch: &mut Sketch, area: Area) {
+pub fn draw_crash_badge(sketch: &mut Sketch, area: Area) {
     if !area.is_empty() {
         sketch.failure_badge(area.middle(), BADGE_RADIUS * sketch.em);
     }
@@ -55,7 +55,7 @@ pub fn patience(stage: &Stage, id: NodeId) -> Option<f32> {
     Some(1.0 - between(stage.world.now, from, until))
 }
 
-pub fn timeout_ring(sketch: &mut Sketch, area: Area, patience: Option<f32>) {
+pub fn draw_timeout_ring(sketch: &mut Sketch, area: Area, patience: Option<f32>) {
     if let Some(left) = patience
         && !area.is_empty()
     {
@@ -68,35 +68,40 @@ pub fn corner_radius(sketch: &Sketch, cell: Area) -> f32 {
     (SHARE_OF_HEIGHT * cell.h).min(CARD_CORNER * sketch.em)
 }
 
-pub fn empty_cell(sketch: &mut Sketch, area: Area) {
+pub fn draw_empty_cell(sketch: &mut Sketch, area: Area) {
     sketch.rect(area, corner_radius(sketch, area), Style::filled(Ink::with_alpha(Token::Soft, 24)));
 }
 
-pub fn cell(sketch: &mut Sketch, area: Area, look: Look, text: Text) {
+pub fn draw_cell(sketch: &mut Sketch, area: Area, look: Look, text: Text) {
     const SHARE_OF_WORDS: f32 = 0.88;
     sketch.card(area, corner_radius(sketch, area), look);
     sketch.label(
-        sized(sketch, text.ink(look.text()), area),
+        scale_to_height(sketch, text.ink(look.text()), area),
         Place::inside(area).within(SHARE_OF_WORDS * area.w),
     );
 }
 
 /// The latest entry of a log: solid on disk, pale in memory, and dashed on the way to the disk.
-pub fn log(sketch: &mut Sketch, stage: &Stage, id: NodeId, node: &Node, area: Area) {
+pub fn draw_log(sketch: &mut Sketch, stage: &Stage, id: NodeId, node: &Node, area: Area) {
     let is_up = stage.world.is_up(id);
     if is_up && let Some(entry) = node.writing {
         let text = Text::soft("log: writing").or("writing");
-        return cell(sketch, area, Look::Ghost(entry_colour(entry)), text);
+        return draw_cell(sketch, area, Look::Ghost(entry_colour(entry)), text);
     }
     let kept = if is_up { &node.log } else { node.disk() };
     let Some(&entry) = kept.last() else {
-        return cell(sketch, area, Look::Ghost(Token::Soft), Text::soft("log: empty").or("empty"));
+        return draw_cell(
+            sketch,
+            area,
+            Look::Ghost(Token::Soft),
+            Text::soft("log: empty").or("empty"),
+        );
     };
 
     let colour = entry_colour(entry);
     let look = if kept.len() <= node.durable { Look::Solid(colour) } else { Look::Tinted(colour) };
     let words = entry_words(entry);
-    cell(sketch, area, look, Text::name(&format!("log: {words}")).or(&words));
+    draw_cell(sketch, area, look, Text::name(&format!("log: {words}")).or(&words));
 }
 
 fn entry_colour(entry: Entry) -> Token {
@@ -110,7 +115,7 @@ fn entry_colour(entry: Entry) -> Token {
 }
 
 /// The transactions that wait for a row, with their number above or beside them.
-pub fn queue(sketch: &mut Sketch, stage: &Stage, id: NodeId, area: Area) {
+pub fn draw_queue(sketch: &mut Sketch, stage: &Stage, id: NodeId, area: Area) {
     let count = record::waiting(stage.world, id);
     let released = if stage.is_table() { stage.world.record.row(id).released } else { 0 };
     if !stage.shows_queues || count + released == 0 || area.is_empty() {

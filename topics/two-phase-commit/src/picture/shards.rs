@@ -36,7 +36,7 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage) {
             };
             sketch.database(sign, look, "");
             if copy < leader {
-                parts::crash_badge(sketch, sign);
+                parts::draw_crash_badge(sketch, sign);
             } else {
                 let text = Text::name(&name(copy)).small().ink(look.text()).optional();
                 sketch.label(text, Place::inside(sign.split_top(sign.h / 4.0).1));

@@ -47,7 +47,7 @@ pub fn draw_client(sketch: &mut Sketch, stage: &Stage) {
     let is_up = stage.world.is_up(COORDINATOR);
     sketch.person(figure.middle(), figure.h, if is_up { Token::Blue } else { Token::Soft });
     if !is_up {
-        parts::crash_badge(sketch, figure.row(1, 2).column(2, 3));
+        parts::draw_crash_badge(sketch, figure.row(1, 2).column(2, 3));
     }
     let fault = stage.world.fault_label(COORDINATOR);
     let status = fault.map_or(Text::soft("client"), |fault| Text::soft(&fault).ink(Token::Red));
@@ -58,14 +58,14 @@ pub fn draw_client(sketch: &mut Sketch, stage: &Stage) {
 pub fn draw_row(sketch: &mut Sketch, stage: &Stage, id: NodeId, node: &Node) {
     let Cells { name, data: [data, old_data], lock: [lock, queue], write: [write, old_write] } =
         cells(sketch, stage, id);
-    parts::card(sketch, stage, id, (id == PRIMARY).then_some(Token::Blue));
+    parts::draw_card(sketch, stage, id, (id == PRIMARY).then_some(Token::Blue));
     if id == PRIMARY {
         for (cell, heading) in [(data, "data"), (lock, "lock"), (write, "write")] {
             sketch.label(Text::name(heading), Place::above(cell.in_row(stage.layout.card(id))));
         }
     }
 
-    parts::database(
+    parts::draw_database(
         sketch,
         stage,
         id,
@@ -73,7 +73,7 @@ pub fn draw_row(sketch: &mut Sketch, stage: &Stage, id: NodeId, node: &Node) {
         if stage.world.is_up(id) { Look::Plain } else { Look::Down },
     );
     for cell in [data, lock, write] {
-        parts::empty_cell(sketch, cell);
+        parts::draw_empty_cell(sketch, cell);
     }
 
     // The old value was written at timestamp 5 and committed at 6, the new one at 7 and 8.
@@ -86,34 +86,34 @@ pub fn draw_row(sketch: &mut Sketch, stage: &Stage, id: NodeId, node: &Node) {
     let balance = |version: &str, amount: String| {
         Text::new(&format!("{version}: {amount}")).or(&format!("{version} {amount}")).or(&amount)
     };
-    parts::cell(sketch, old_data, Look::Plain, balance(old, BALANCE.to_string()));
-    parts::cell(sketch, old_write, Look::Plain, old_record);
+    parts::draw_cell(sketch, old_data, Look::Plain, balance(old, BALANCE.to_string()));
+    parts::draw_cell(sketch, old_write, Look::Plain, old_record);
 
     let new = balance(new, stage.setup.new_balance(id).to_string());
     match node.state() {
         State::Working => {}
         State::Prepared | State::Precommitted => {
-            parts::cell(sketch, data, Look::Tinted(IN_DOUBT), new);
+            parts::draw_cell(sketch, data, Look::Tinted(IN_DOUBT), new);
             draw_lock(sketch, stage, id, lock);
         }
         State::Ended(outcome @ Outcome::Commit) => {
-            parts::cell(sketch, data, Look::Tinted(outcome_colour(outcome)), new);
-            parts::cell(sketch, write, Look::Solid(outcome_colour(outcome)), new_record);
+            parts::draw_cell(sketch, data, Look::Tinted(outcome_colour(outcome)), new);
+            parts::draw_cell(sketch, write, Look::Solid(outcome_colour(outcome)), new_record);
         }
         State::Ended(outcome) => {
-            parts::cell(
+            parts::draw_cell(
                 sketch,
                 write,
                 Look::Solid(outcome_colour(outcome)),
-                stamped(stage, "rollback"),
+                with_timestamp(stage, "rollback"),
             );
         }
     }
-    parts::queue(sketch, stage, id, queue);
+    parts::draw_queue(sketch, stage, id, queue);
 }
 
 /// Words of the transaction, after the timestamp of its start.
-fn stamped(stage: &Stage, words: &str) -> Text {
+fn with_timestamp(stage: &Stage, words: &str) -> Text {
     if stage.shows_timestamps {
         Text::name(&format!("7: {words}")).or(words)
     } else {
@@ -123,22 +123,23 @@ fn stamped(stage: &Stage, words: &str) -> Text {
 
 fn draw_lock(sketch: &mut Sketch, stage: &Stage, id: NodeId, area: Area) {
     let (look, text) = match id {
-        PRIMARY => (Look::Solid(IN_DOUBT), stamped(stage, "primary")),
-        _ => (Look::Tinted(IN_DOUBT), stamped(stage, "see B")),
+        PRIMARY => (Look::Solid(IN_DOUBT), with_timestamp(stage, "primary")),
+        _ => (Look::Tinted(IN_DOUBT), with_timestamp(stage, "see B")),
     };
     sketch.card(area, parts::corner_radius(sketch, area), look);
     let sign = Track::fixed(sketch.em).optional();
     let tracks = [sign, Track::rest().at_least(LOCK_WORDS * sketch.em), sign];
     let [padlock, words, ring] =
         area.padded(sketch.space.small, 0.0).columns(sketch.space.tiny, tracks);
-    sketch.label(parts::sized(sketch, text.ink(look.text()), words), Place::inside(words));
+    sketch
+        .label(parts::scale_to_height(sketch, text.ink(look.text()), words), Place::inside(words));
     if !padlock.is_empty() {
         sketch.padlock(padlock, look.text(), Shackle::Closed);
     }
 
     // A lock’s time limit matters only to the readers that wait for it.
     if stage.shows_queues {
-        parts::timeout_ring(sketch, ring, parts::patience(stage, id));
+        parts::draw_timeout_ring(sketch, ring, parts::patience(stage, id));
     }
 }
 

@@ -4,7 +4,7 @@
 use super::Context;
 use super::plan::CACHE_EXPLAINER_URL;
 use crate::model::{Link, State};
-use crate::site::{Site, Stage, abbreviated};
+use crate::site::{Site, Stage, abbreviate};
 use crate::subjects::{CACHE, SERVER};
 use draw::pen::truncate;
 use draw::scene::Token;
@@ -38,7 +38,7 @@ pub fn look_of(site: &Site, link: &Link) -> Look {
 
 /// Writes an address, or as much of it as fits into a row.
 pub fn write_address(sketch: &mut Sketch, row: Area, address: &str, ink: Token) {
-    let whole = abbreviated(address);
+    let whole = abbreviate(address);
     let text = Text::soft(&whole).ink(ink);
     let size = sketch.height_of(&text, row.w);
     let host = whole.split('/').next().unwrap_or_default();

@@ -3,7 +3,7 @@
 //! Each action runs on the model and appends animation steps to a `Story`: one step for each hop,
 //! which is a request or an answer between the server and a browser, the cache or the database.
 
-use super::{Caption, Site, Stage, USERS, abbreviated, say};
+use super::{Caption, Site, Stage, USERS, abbreviate, say};
 use crate::model::{Answerer, Browser, Key, State};
 use crate::settings::DAY;
 use crate::site::Invariant;
@@ -119,7 +119,7 @@ impl Site {
             }
             (Some(address), None) => (
                 Page::Shown(address.clone()),
-                say(Tone::Plain, format!("{name} lands on {}", abbreviated(&address)), how),
+                say(Tone::Plain, format!("{name} lands on {}", abbreviate(&address)), how),
             ),
         };
 
@@ -144,7 +144,7 @@ impl Site {
         if key == self.link.key && *address != *self.link.address {
             story.violate(
                 Invariant::SamePage,
-                format!("A’s link {} leads to {}.", key.text(), abbreviated(address)),
+                format!("A’s link {} leads to {}.", key.text(), abbreviate(address)),
             );
             return Some("A’s link now leads to somebody else’s page.");
         }

@@ -2,7 +2,7 @@
 //! animation steps: the key is spelled out, perhaps tested in the Bloom filter, and stored or
 //! refused.
 
-use super::{Site, Stage, abbreviated, say};
+use super::{Site, Stage, abbreviate, say};
 use crate::model::{Attempt, Candidate, Guard, Key, Scheme, Verdict};
 use crate::site::Invariant;
 use explainer::Tone;
@@ -162,7 +162,7 @@ impl Site {
     fn show_verdict(&mut self, making: Making, story: &mut Story<Site>) {
         let key = making.attempt.candidate.key;
         let key = key.text();
-        let address = abbreviated(&making.address);
+        let address = abbreviate(&making.address);
         let caption = match making.attempt.verdict {
             Verdict::Stored => say(
                 Tone::Plain,

@@ -137,7 +137,7 @@ impl Simulation for Site {
     }
 
     fn introduction(&self) -> (String, String) {
-        ("A has a short link".into(), format!("It stands for {}.", abbreviated(&self.link.address)))
+        ("A has a short link".into(), format!("It stands for {}.", abbreviate(&self.link.address)))
     }
 
     fn bytes(&self, earlier: &Site) -> usize {
@@ -218,6 +218,6 @@ pub fn without_https(address: &str) -> &str {
 }
 
 /// An address for a sentence.
-pub fn abbreviated(address: &str) -> String {
+pub fn abbreviate(address: &str) -> String {
     link::shorten(without_https(address))
 }

@@ -8,7 +8,7 @@ use explainer::words::{count, listed};
 use sim::decimal::trimmed;
 
 pub const RULES: &[Rule<Playlist>] = &[
-    unquoted,
+    unquoted_value,
     target_duration,
     doubtful_bitrate,
     short_window,
@@ -26,7 +26,7 @@ fn seconds(value: f64) -> String {
     trimmed(value, 2) + " s"
 }
 
-fn unquoted(Playlist { unquoted, .. }: &Playlist) -> Option<Finding> {
+fn unquoted_value(Playlist { unquoted, .. }: &Playlist) -> Option<Finding> {
     let finding = Finding::fault(format!(
         "The value of {} lacks its quotation marks.",
         unquoted.first()?.value

@@ -1,7 +1,7 @@
 //! Draws the video as a grid of segments: time runs to the right, and each quality (a rung of the
 //! ladder) has a row. The segments that the player has loaded are filled, and a line joins them.
 
-use super::screen::{draw_frames, draw_landscape, state_badge};
+use super::screen::{draw_frames, draw_landscape, draw_state_badge};
 use super::{Focus, Rooms, title};
 use crate::subjects::{megabits, span};
 use crate::world::{RIDE, World};
@@ -99,7 +99,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, rooms: &Rooms, has_ladder: bool)
     if let Some(rung) = playback.shown() {
         let radius = PLAYHEAD_RADIUS * sketch.em;
         let playhead = Area::of_disc(scale.point(playback.position, row_of(rung)), radius);
-        state_badge(
+        draw_state_badge(
             sketch,
             playhead.moved_into(plot.in_row(sketch.frame())).middle(),
             radius,

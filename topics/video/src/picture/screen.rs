@@ -33,7 +33,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, rooms: &Rooms) {
     let playing = if playback.state == State::Playing { playback.shown() } else { None };
     let flow = playing.map(|rung| world.colour(rung));
     if flow.is_none() {
-        state_badge(
+        draw_state_badge(
             sketch,
             screen.middle(),
             (screen.shorter_side() / 5.0).min(ICON * sketch.em),
@@ -93,7 +93,7 @@ pub fn draw_landscape(sketch: &mut Sketch, screen: Area, grade: usize, position:
 }
 
 /// The sign of playing, or the broken ring of waiting.
-pub fn state_badge(sketch: &mut Sketch, centre: Point, radius: f32, state: State) {
+pub fn draw_state_badge(sketch: &mut Sketch, centre: Point, radius: f32, state: State) {
     sketch.circle(centre, radius, Style::filled(Token::Card).outlined(Token::Soft, HAIRLINE));
     if state == State::Playing {
         let corners = [3.0, 7.0, 11.0].map(|hour| centre.on_circle(radius * 0.6, hour / 12.0));

@@ -50,7 +50,7 @@ impl Reading {
 
 /// Reads a quantity or a calculation, or says what is wrong with it.
 pub fn read(typed: &str, field: &Field) -> Result<Reading, String> {
-    let text = tidied(typed.trim(), field)?;
+    let text = tidy_answer(typed.trim(), field)?;
     let mut meanings = Vec::<Meaning>::new();
     for value in plausible_values(&text, field)?.into_iter().map(without_rounding_error) {
         if !value.is_finite() {
@@ -74,7 +74,7 @@ pub fn read(typed: &str, field: &Field) -> Result<Reading, String> {
 }
 
 /// Removes words that do not change the value, such as “about”, and turns “three” into “3”.
-fn tidied(typed: &str, field: &Field) -> Result<String, String> {
+fn tidy_answer(typed: &str, field: &Field) -> Result<String, String> {
     if typed.chars().count() > MOST_CHARACTERS {
         return Err(format!("an answer may have at most {MOST_CHARACTERS} characters"));
     }
@@ -111,9 +111,9 @@ fn tidied(typed: &str, field: &Field) -> Result<String, String> {
 
 /// Every value that the text may mean, in the field's unit. There is at least one.
 fn plausible_values(text: &str, field: &Field) -> Result<Vec<f64>, String> {
-    let whole = Amount::of(text, field).and_then(|amount| converted(amount, field));
+    let whole = Amount::of(text, field).and_then(|amount| in_field_unit(amount, field));
     let factored = Amount::with_unit_after_calculation(text, field)
-        .and_then(|amount| converted(amount, field).ok());
+        .and_then(|amount| in_field_unit(amount, field).ok());
     let numbers = match factored {
         Some(factored) => [whole.unwrap_or_default(), factored].concat(),
         None => whole?,
@@ -136,7 +136,7 @@ fn plausible_values(text: &str, field: &Field) -> Result<Vec<f64>, String> {
 }
 
 /// What an amount may be in the field's unit.
-fn converted(Amount { number, unit }: Amount, field: &Field) -> Result<Vec<Number>, String> {
+fn in_field_unit(Amount { number, unit }: Amount, field: &Field) -> Result<Vec<Number>, String> {
     let wanted = field.unit();
     let units = match unit {
         Some(Unit::PERCENT) if wanted != Unit::PERCENT && !field.suffix.is_empty() => {

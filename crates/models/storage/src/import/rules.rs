@@ -68,7 +68,7 @@ impl Writes {
 }
 
 pub const RULES: &[Rule<Workload>] =
-    &[past_limit, overwrites, order, dropped_words, header, renumbered];
+    &[past_limit, overwrites, order, dropped_words, header, renumbered_keys];
 
 /// A percentage, rounded to the nearest whole number.
 fn share(part: usize, whole: usize) -> String {
@@ -137,7 +137,7 @@ fn header(workload: &Workload) -> Option<Finding> {
     Some(Finding::note(format!("“{}” was read as a header.", workload.header.as_ref()?)))
 }
 
-fn renumbered(workload: &Workload) -> Option<Finding> {
+fn renumbered_keys(workload: &Workload) -> Option<Finding> {
     let order = match workload.keys {
         Keys::Small => return None,
         Keys::Numbers => "as numbers",

@@ -138,7 +138,7 @@ impl Lsm {
         let last_day =
             self.today.checked_sub(self.config.ttl_days?)?.checked_sub(self.grace_days())?;
         let oldest_in_memory = self.memtable.values().map(|entry| entry.version).min();
-        time_window::expired(tables, last_day, oldest_in_memory)
+        time_window::plan_expiry(tables, last_day, oldest_in_memory)
     }
 
     /// A compaction of all tables, as an operator may order it. There is none while one runs.

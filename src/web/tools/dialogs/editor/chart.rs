@@ -11,7 +11,7 @@ use leptos::prelude::*;
 #[component]
 pub fn ChartChoice() -> impl IntoView {
     let editor = use_editor();
-    let offered = editor.page.with_untracked(chart_choice::offered);
+    let offered = editor.page.with_untracked(chart_choice::offered_charts);
     // A reopened figure may have a chart that is not offered here. That gets a button too, which
     // stays after the chart has been switched off.
     let charts = Memo::new(move |previous: Option<&Vec<OfferedChart>>| {

@@ -4,8 +4,8 @@
 //! moment that they have chosen. It decides which controls and readouts the figure can have, and
 //! their labels, which may contain these names.
 
-use super::state::{Editor, debounced};
-use crate::export::draft::{Draft, Note, renamed};
+use super::state::{Editor, debounced_signal};
+use crate::export::draft::{Draft, Note, apply_renames};
 use crate::web::dom::owned::{Tasks, effect};
 use crate::web::dom::signal::{State, Trigger};
 use explainer::figure::choice::{self, ChoiceButton};
@@ -35,7 +35,7 @@ impl NamedRun {
     /// Computes the run anew whenever the draft changes it.
     fn follow_draft(self) {
         let editor = self.editor;
-        let wanted = debounced(move || {
+        let wanted = debounced_signal(move || {
             // The author's note is left out, so that typing it computes nothing.
             let draft = Draft { note: Note::Ours, ..editor.valid.get() };
             link::write(&draft.run_link(&editor.source.get().run))
@@ -99,7 +99,7 @@ impl NamedRun {
         let Some(mut control) = self.editor.draft.get().controls.into_iter().nth(index) else {
             return String::new();
         };
-        control.label = renamed(control.label.trim(), &self.editor.renames.get());
+        control.label = apply_renames(control.label.trim(), &self.editor.renames.get());
         self.with_player(|player| figure::label_of(&control, player))
     }
 

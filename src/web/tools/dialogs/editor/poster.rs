@@ -5,7 +5,7 @@
 //! `assets/poster.js` takes both from the real figure, in a hidden iframe.
 
 use super::inputs::Heading;
-use super::state::{Editor, debounced, use_editor};
+use super::state::{Editor, debounced_signal, use_editor};
 use crate::export::destinations::Form;
 use crate::export::draft::Size;
 use crate::export::placeholder::{self, Placeholder};
@@ -125,7 +125,7 @@ impl Editor {
         // The name changes with the figure, and is empty if there is nothing to measure.
         let current_name =
             move || if self.can_have_poster() { self.poster_name() } else { String::new() };
-        let wanted = debounced(current_name);
+        let wanted = debounced_signal(current_name);
         effect(move || {
             let name = wanted.get();
             if name.is_empty() {

@@ -4,7 +4,7 @@
 use super::edited_run::EditedRun;
 use super::frames::{Frames, Reports};
 use super::poster::PosterPreview;
-use super::state::{debounced, use_editor};
+use super::state::{debounced_signal, use_editor};
 use crate::web::dom::observers::on_resize;
 use crate::web::dom::owned::effect;
 use crate::web::dom::remount::Remount;
@@ -74,7 +74,7 @@ fn ScaledFigure(column: State<u32>) -> impl IntoView {
             editor.status.set(ONLY_A_TRIAL.into());
         }
     });
-    let address = debounced(move || {
+    let address = debounced_signal(move || {
         editor.page.track_theme();
         let frame = editor.frame();
         editor.address_with(&Frame { theme: frame.theme.or(Some(browser::theme())), ..frame })

@@ -8,7 +8,7 @@ use super::poster::Poster;
 use super::source::{Pasted, Source};
 use super::upload;
 use crate::export::destinations::{DESTINATIONS, Destination, Form};
-use crate::export::draft::{CAPTION, Content, Draft, renamed};
+use crate::export::draft::{CAPTION, Content, Draft, apply_renames};
 use crate::export::hosted::Upload;
 use crate::web::dom::owned::{Timer, effect};
 use crate::web::dom::signal::State;
@@ -95,7 +95,7 @@ impl Editor {
             renames: State::new(Vec::new()),
             control_mistake: State::new(None),
             readout_mistake: State::new(None),
-            upload: upload::needed(),
+            upload: upload::needed_upload(),
             address: State::new(upload::stored_address()),
             poster: Poster::new(),
             pane: State::new(Pane::Edit),
@@ -228,7 +228,7 @@ impl Editor {
         let source = self.source.get();
         let mut draft = self.valid.get();
         for control in &mut draft.controls {
-            let label = renamed(control.label.trim(), &self.renames.get());
+            let label = apply_renames(control.label.trim(), &self.renames.get());
             control.label =
                 if figure::label_error(&label).is_none() { label } else { String::new() };
         }
@@ -271,7 +271,7 @@ impl Editor {
 }
 
 /// A signal that follows `text` whenever that has stopped changing.
-pub fn debounced(text: impl Fn() -> String + 'static) -> State<String> {
+pub fn debounced_signal(text: impl Fn() -> String + 'static) -> State<String> {
     let settled = State::new(untrack(&text));
     let timer = Timer::new();
     effect(move || {

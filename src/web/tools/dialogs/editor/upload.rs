@@ -13,7 +13,7 @@ const STORAGE_KEY: &str = "moving-parts.figure-address";
 
 /// What the author has to upload. A single file that is opened from disk and was built with `--url`
 /// counts as the site at that URL.
-pub fn needed() -> Upload {
+pub fn needed_upload() -> Upload {
     let names_site =
         browser::page_address().starts_with("file:") && browser::exists("link[rel=canonical]");
     if site::is_single_file() && !names_site { Upload::SingleFile } else { Upload::Site }

@@ -8,7 +8,7 @@ use explainer::Tone;
 
 /// The accepted messages on a screen from top to bottom. One that is there twice has no clear
 /// place, and is left out.
-fn placed(client: &Client) -> Vec<MessageId> {
+fn ordered_messages(client: &Client) -> Vec<MessageId> {
     client
         .device
         .entries()
@@ -30,7 +30,7 @@ impl Talk {
 
     /// The first pair of an answer and its question in which the answer is higher on the screen.
     pub fn early_answer(&self, client: &Client) -> Option<(MessageId, MessageId)> {
-        let placed = placed(client);
+        let placed = ordered_messages(client);
         placed.iter().enumerate().find_map(|(place, answer)| {
             let question = self.message(*answer).answers?;
             placed[place..].contains(&question).then_some((*answer, question))

@@ -12,7 +12,7 @@ use explainer::own_data::{Finding, Line, Rank, Rule, Text};
 use parsers::named_rows::Row;
 
 pub const RULES: &[Rule<Vec<Source>>] =
-    &[|list| outvoted(list), |list| selection(list), |list| unusable(list)];
+    &[|list| outvoted_source(list), |list| selection(list), |list| unusable(list)];
 
 pub const HEADER: &str = "ms name/ip address";
 const COLUMNS: [&str; 9] = [
@@ -69,13 +69,13 @@ pub fn lists(text: &Text) -> Vec<Vec<Source>> {
     all.into_iter().chain([list]).filter(|list| !list.is_empty()).collect()
 }
 
-fn selected(sources: &[Source]) -> Option<&Row> {
+fn selected_source(sources: &[Source]) -> Option<&Row> {
     sources.iter().find(|source| source.state == b'*' && source.is_usable).map(|source| &source.row)
 }
 
 /// Says which source chrony follows, or why it follows none.
 fn selection(sources: &[Source]) -> Option<Finding> {
-    if let Some(row) = selected(sources) {
+    if let Some(row) = selected_source(sources) {
         let name = row.cell("Name/IP address").brief();
         let offset = row.read("Last sample", micros)?;
         let error = row.read("+/-", micros)?;
@@ -120,9 +120,9 @@ fn selection(sources: &[Source]) -> Option<Finding> {
 
 /// Warns if most sources contradict the selected one in the same direction. Two sources contradict
 /// each other if their intervals of error do not overlap.
-fn outvoted(sources: &[Source]) -> Option<Finding> {
+fn outvoted_source(sources: &[Source]) -> Option<Finding> {
     let sample = |row: &Row| row.read("Last sample", micros).zip(row.read("+/-", micros));
-    let (selected_offset, selected_error) = sample(selected(sources)?)?;
+    let (selected_offset, selected_error) = sample(selected_source(sources)?)?;
     let answering = sources.iter().filter(|source| source.answers);
     let samples: Vec<_> = answering.filter_map(|source| sample(&source.row)).collect();
 
@@ -171,5 +171,6 @@ fn unusable(sources: &[Source]) -> Option<Finding> {
         bad.len(),
         bad.len() - silent
     );
-    (!bad.is_empty() && selected(sources).is_some()).then(|| Finding::new(rank, head).on(bad))
+    (!bad.is_empty() && selected_source(sources).is_some())
+        .then(|| Finding::new(rank, head).on(bad))
 }

@@ -8,14 +8,14 @@ use explainer::words::quantity;
 use parsers::named_rows::Row;
 
 pub const RULES: &[Rule<Row>] = &[
-    unsynchronised,
+    unsynchronised_clock,
     far_off,
     stratum,
     dispersion,
     rare_updates,
     jumps,
     drift,
-    unsettled,
+    unsettled_rate,
     leap_second,
     reference,
 ];
@@ -87,7 +87,7 @@ pub fn estimate(report: &Row) -> Result<Estimate, String> {
     Ok(Estimate { ahead: Located { value: 1e6 * ahead, at: offset.at }, bound: 1e6 * bound })
 }
 
-fn unsynchronised(report: &Row) -> Option<Finding> {
+fn unsynchronised_clock(report: &Row) -> Option<Finding> {
     let is_own = begins_with(report, "Reference ID", &OWN_CLOCK);
     let finding = Finding::fault("The clock is not synchronised, so its error has no bound.")
         .because(if is_own {
@@ -165,7 +165,7 @@ fn drift(report: &Row) -> Option<Finding> {
     Some(finding.because(growth).check(CHECK_RIVALS).quoting(ppm.at))
 }
 
-fn unsettled(report: &Row) -> Option<Finding> {
+fn unsettled_rate(report: &Row) -> Option<Finding> {
     let ppm = ["Skew", "Residual freq"]
         .into_iter()
         .find_map(|field| reaching(report, field, LARGE_RATE_ERROR_PPM))?;

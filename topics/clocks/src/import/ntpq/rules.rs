@@ -9,7 +9,7 @@ use explainer::own_data::{Finding, Located, Rule};
 use explainer::words::count;
 
 pub const RULES: &[Rule<Machine>] = &[
-    unsynchronised,
+    unsynchronised_clock,
     far_off,
     poor_source,
     disagreement,
@@ -35,7 +35,7 @@ const KISS_CODES: [(&[&str], &str); 5] = [
     (&["DNS"], "The name of a server is not resolved"),
 ];
 
-fn unsynchronised(machine: &Machine) -> Option<Finding> {
+fn unsynchronised_clock(machine: &Machine) -> Option<Finding> {
     let head = match machine.selected() {
         None => "The clock is not synchronised, so its error has no bound.",
         Some(peer) if peer.is_own_clock() => {

@@ -10,7 +10,7 @@ mod expressions;
 
 pub use expressions::{FUNCTIONS, NOW};
 
-use super::tokens::{Tokens, is_word_letter, shortened};
+use super::tokens::{Tokens, is_word_letter, shorten_name};
 use super::transcript::is_one_of;
 use super::{Command, Names, Step};
 use crate::model::sql::{Datum, Expression, Kind, Query, Sort, Verb};
@@ -419,7 +419,7 @@ impl Parser<'_> {
         {
             return Err(self.tokens.expected(what));
         }
-        if shortened(word) != word {
+        if shorten_name(word) != word {
             return Err(self.tokens.fault("this name is too long; use at most 30 letters"));
         }
         self.tokens.skip(1);

@@ -137,7 +137,7 @@ pub fn heading(mut text: &str) -> Option<Label> {
 }
 
 /// The sessions that a text mentions. “The other terminal” is `Label::Any`.
-pub fn mentioned(mut text: &str) -> Vec<Label> {
+pub fn mentioned_sessions(mut text: &str) -> Vec<Label> {
     let mut labels = Vec::new();
     while let (word, rest) = first_word(text)
         && !word.is_empty()

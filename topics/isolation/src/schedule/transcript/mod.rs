@@ -256,7 +256,7 @@ impl<'a> Transcript<'a> {
         let heads: Vec<_> = line.split('|').map(labels::heading).collect();
 
         // The table's head names the sessions.
-        let are_sessions = labels::mentioned(line).len() > 1 && !line.contains(';');
+        let are_sessions = labels::mentioned_sessions(line).len() > 1 && !line.contains(';');
         if are_sessions
             && heads.iter().flatten().count() > 1
             && self.pieces.iter().all(|piece| piece.heading.is_none())
@@ -288,7 +288,7 @@ impl<'a> Transcript<'a> {
     /// A line without a statement, which may be a heading.
     fn remark(&mut self, number: usize, text: &'a str) {
         self.remarks.push(text);
-        let mentioned = labels::mentioned(text);
+        let mentioned = labels::mentioned_sessions(text);
         if let Some(label) = labels::heading(text) {
             self.heading = Some(label);
             self.is_heading_new = true;

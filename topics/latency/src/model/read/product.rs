@@ -91,7 +91,7 @@ impl<'a> Parser<'a> {
             && size.dimension == Dimension::DATA
             && !tokens.iter().any(Token::is_operator)
         {
-            return multiplied(&[("", size), (OVER, speed)], &span);
+            return multiply_factors(&[("", size), (OVER, speed)], &span);
         }
         for (factor, pair) in factors.iter_mut().skip(1).zip(operand_indices.windows(2)) {
             factor.0 = operator(&tokens, pair[0], pair[1], is_parallel)
@@ -102,7 +102,7 @@ impl<'a> Parser<'a> {
             self.signs.extend(parallel_word(&tokens).map(|index| tokens[index].span.clone()));
             return in_parallel(&factors, &span);
         }
-        multiplied(&factors, &span)
+        multiply_factors(&factors, &span)
     }
 
     /// Reads `2 ms/hop` as `2 ms per hop`, and keeps both out of the name.
@@ -351,7 +351,7 @@ fn in_parallel(factors: &[Factor], span: &Span) -> Result<Value, Problem> {
 
 /// The product of the factors. If that is one time and plain numbers, it keeps the time's
 /// distribution, and records how often it repeats.
-fn multiplied(factors: &[Factor], span: &Span) -> Result<Value, Problem> {
+fn multiply_factors(factors: &[Factor], span: &Span) -> Result<Value, Problem> {
     if let [(_, only)] = factors {
         return Ok((*only).clone());
     }

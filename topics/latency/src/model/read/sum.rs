@@ -226,9 +226,9 @@ impl<'a> Parser<'a> {
             ("ceil" | "floor" | "round", [value]) if !value.is_count() => {
                 Err(Problem::quoting(span, name.text, "rounds only a count here"))
             }
-            ("parallel", _) => applied("max", &arguments, span),
-            ("race", _) => applied("min", &arguments, span),
-            (function, _) => applied(function, &arguments, span),
+            ("parallel", _) => apply_function("max", &arguments, span),
+            ("race", _) => apply_function("min", &arguments, span),
+            (function, _) => apply_function(function, &arguments, span),
         }
     }
 
@@ -380,10 +380,10 @@ impl<'a> Parser<'a> {
         }
         match (list::overlap(&terms, tokens)?, values.as_slice()) {
             (_, [only]) => Ok(only.clone()),
-            (Some(function), _) => applied(function, &values, &span),
+            (Some(function), _) => apply_function(function, &values, &span),
             // The last term states the result (`…, so 76 ms`), or repeats it (`…, so 3 × 76 ms`).
             (None, [earlier @ .., last]) if list::concludes(&terms) => {
-                let sum = added(&terms, earlier, &span)?;
+                let sum = add_terms(&terms, earlier, &span)?;
                 if agrees(last.amount, sum.amount) && !last.varies() {
                     Ok(sum)
                 } else if last.repetition.is_some_and(|token| Some(token.each_ns) == sum.fixed_ns())
@@ -395,7 +395,7 @@ impl<'a> Parser<'a> {
             }
             (None, _) => match list::without_own_step(&terms, &values) {
                 Some(term) => Err(list::question(term)),
-                None => added(&terms, &values, &span),
+                None => add_terms(&terms, &values, &span),
             },
         }
     }
@@ -425,7 +425,7 @@ fn is_timed(tokens: &[Token]) -> bool {
 }
 
 /// The value of a function of these arguments.
-fn applied(function: &str, arguments: &[Value], span: &Span) -> Result<Value, Problem> {
+fn apply_function(function: &str, arguments: &[Value], span: &Span) -> Result<Value, Problem> {
     if arguments.iter().any(Value::varies) {
         return Err(Problem::new(
             span,
@@ -440,7 +440,7 @@ fn applied(function: &str, arguments: &[Value], span: &Span) -> Result<Value, Pr
 }
 
 /// The sum of the terms' values, each with the sign of its separator.
-fn added(terms: &[Term], values: &[Value], span: &Span) -> Result<Value, Problem> {
+fn add_terms(terms: &[Term], values: &[Value], span: &Span) -> Result<Value, Problem> {
     // The first term has the empty name as its separator.
     let sign = |term: &Term| match term.separator.kind {
         Kind::Name => "",

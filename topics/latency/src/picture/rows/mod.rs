@@ -207,8 +207,12 @@ impl Rows<'_> {
                     let beyond = if *ns > self.end_ns { " →" } else { "" };
                     let words = Text::name(&format!("budget {}{beyond}", exact_time(*ns)))
                         .ink(budget_colour(setup));
-                    row.used =
-                        Some(caption(sketch, area, Area { x: self.x(*ns), w: 0.0, ..area }, words));
+                    row.used = Some(draw_caption(
+                        sketch,
+                        area,
+                        Area { x: self.x(*ns), w: 0.0, ..area },
+                        words,
+                    ));
                 }
                 _ => {}
             }
@@ -286,7 +290,7 @@ impl Rows<'_> {
         let name =
             sketch.clipped_among(&label, &world.setup.labels(), row.area.w / 2.0, &Text::name);
         let words = name.ink(colour).then(Text::soft(&remark).optional());
-        used = caption(sketch, row.area.moved(0.0, -lower.h / 2.0), used, words);
+        used = draw_caption(sketch, row.area.moved(0.0, -lower.h / 2.0), used, words);
         row.used = Some(slow.map_or(used, |slow| used.union(slow)));
     }
 
@@ -333,14 +337,18 @@ impl Rows<'_> {
             sketch.rect(self.span(upper, times.usual), THIN, style);
         }
         let is_asked = world.setup.open_question().is_some();
-        let total = if is_asked { "?".into() } else { request_times::calculated(outcome.median) };
+        let total = if is_asked {
+            "?".into()
+        } else {
+            request_times::format_calculated_time(outcome.median)
+        };
         let waits = Text::soft("the user waits").then(Text::name(&total).small());
         sketch.label(waits, Place::left_in(words));
     }
 }
 
 /// Writes beside a row's shapes, or on them if there is no room. Returns what both cover.
-fn caption(sketch: &mut Sketch, row: Area, shapes: Area, words: Text) -> Area {
+fn draw_caption(sketch: &mut Sketch, row: Area, shapes: Area, words: Text) -> Area {
     let gap = sketch.space.medium;
     let width = sketch.width_of(&words) + HAIRLINE;
     let starts = [shapes.right() + gap, shapes.x - gap - width];
@@ -361,5 +369,5 @@ fn draw_uncounted(sketch: &mut Sketch, row: Area, centre: Point, label: &str) ->
     let name = Text::name(if label.is_empty() { "this line" } else { label }).ink(Token::Red);
     let remark = if sketch.size == Size::Phone { "not counted" } else { "is not counted yet" };
     let words = sketch.clipped(name, row.w / 4.0).then(Text::soft(remark));
-    caption(sketch, row, Area::of_disc(centre, radius), words)
+    draw_caption(sketch, row, Area::of_disc(centre, radius), words)
 }

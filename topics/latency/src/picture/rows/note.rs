@@ -2,7 +2,7 @@
 
 use super::DrawnRow;
 use crate::legs::Leg;
-use crate::request_times::{self, calculated};
+use crate::request_times::{self, format_calculated_time};
 use crate::world::World;
 use sketch::{Area, Point, Size, Sketch, Text};
 
@@ -53,8 +53,9 @@ pub fn words(world: &World, size: Size) -> Option<(usize, [String; LINES])> {
     };
     let faster = ns / factor;
     let head = quoted(&longest.label) + " takes the longest.";
-    let whole = format!("and the whole request {}.", calculated(outcome.median - ns + faster));
-    Some((longest.line, [head, format!("{change}{},", calculated(faster)), whole]))
+    let whole =
+        format!("and the whole request {}.", format_calculated_time(outcome.median - ns + faster));
+    Some((longest.line, [head, format!("{change}{},", format_calculated_time(faster)), whole]))
 }
 
 /// The free part of a row that is nearest to the bar, among those that are wide enough.

@@ -4,7 +4,7 @@
 mod charts;
 mod mechanism;
 
-use super::{Extra, note_and_stage, panel, write_note};
+use super::{Extra, draw_panel, note_and_stage, write_note};
 use crate::model::Ms;
 use crate::model::server::{Handled, Message, Schedule};
 use crate::stage::server::{Kind, Server, letter};
@@ -49,7 +49,7 @@ pub fn draw(sketch: &mut Sketch, view: &View, server: &Server, now: Ms) {
         let [memory, waits] = charts.rows(space.small, chart_rows);
 
         let design = Design { server, kind: *kind, schedule, now };
-        panel(sketch, area);
+        draw_panel(sketch, area);
         sketch.hit_area(area, kind.subject(), kind.name());
         design.draw_mechanism(sketch, mechanism);
         if has_memory {

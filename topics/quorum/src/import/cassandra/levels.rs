@@ -64,7 +64,7 @@ struct Simulated {
 }
 
 /// Returns the choice for writes, and then that for reads.
-fn simulated(all: &[Statement], driver: Driver) -> [Simulated; 2] {
+fn simulated_levels(all: &[Statement], driver: Driver) -> [Simulated; 2] {
     let fallback = fallback_name(all, driver);
     let default = weakest(named(all, fallback)).unwrap_or(driver.default_level());
 
@@ -83,7 +83,7 @@ fn simulated(all: &[Statement], driver: Driver) -> [Simulated; 2] {
 
 /// `None` if the statement is not about consistency levels.
 pub fn convert(statement: &Statement, all: &[Statement], driver: Driver) -> Option<Conversion> {
-    let simulated = simulated(all, driver);
+    let simulated = simulated_levels(all, driver);
 
     // For statements that may lower the level without the paste showing it.
     let in_doubt = |why: &str| {

@@ -60,7 +60,7 @@ fn short_inlet(pail: &Pail) -> Point {
 
 /// Draws the pipe that leads from a user up to the bucket in `area`. Returns it with the bucket's
 /// own piece.
-pub fn inlet(sketch: &mut Sketch, area: Area, counter: &CounterView, from: Point) -> Pipe {
+pub fn draw_inlet(sketch: &mut Sketch, area: Area, counter: &CounterView, from: Point) -> Pipe {
     let pail = Pail::new(area, counter.capacity, sketch.em);
     let corner = Point::new(from.x, pail.inlet.y);
     sketch.pipe(

@@ -19,7 +19,7 @@ use draw::scene::Token;
 use sketch::sizes::{THICK, THIN};
 use sketch::{Area, Em, Look, Place, Point, Sketch, Style, Text};
 
-pub use leaky_bucket::inlet;
+pub use leaky_bucket::draw_inlet;
 pub use pail::{Pail, Pipe};
 
 /// A smaller mechanism has only shapes, and its reading beside them.

@@ -2,7 +2,7 @@
 //! that `KEYS` and `SCAN` take.
 
 use super::{
-    Failure, MAX_QUOTE_LENGTH, Outcome, SYNTAX, deadline, integer, lower, quoted, refuse_if,
+    Failure, MAX_QUOTE_LENGTH, Outcome, SYNTAX, clipped_text, deadline, integer, lower, refuse_if,
 };
 use crate::model::Bytes;
 use crate::model::protocol::{OK, Reply};
@@ -82,7 +82,7 @@ fn object(server: &mut Server, verb: &[u8], arguments: &[Bytes]) -> Outcome {
         }
         _ => Err(Failure::Error(format!(
             "unknown subcommand '{}'. Try OBJECT HELP.",
-            quoted(verb, MAX_QUOTE_LENGTH)
+            clipped_text(verb, MAX_QUOTE_LENGTH)
         ))),
     }
 }
@@ -98,7 +98,7 @@ fn expire(
 ) -> Outcome<bool> {
     const OPTIONS: [&str; 4] = ["nx", "xx", "gt", "lt"];
     if let Some(option) = options.iter().find(|word| !OPTIONS.contains(&&*lower(word))) {
-        let option = quoted(option, usize::MAX);
+        let option = clipped_text(option, usize::MAX);
         return Err(Failure::Error(format!(
             "Unsupported option {}",
             option.trim_end_matches(['\r', '\n'])

@@ -132,7 +132,7 @@ fn unknown(name: &[u8], arguments: &[Bytes]) -> Failure {
     let list = String::from_utf8_lossy(&list);
     Failure::Error(format!(
         "unknown command '{}', with args beginning with: {list}",
-        quoted(name, MAX_QUOTE_LENGTH)
+        clipped_text(name, MAX_QUOTE_LENGTH)
     ))
 }
 
@@ -142,7 +142,7 @@ fn c_string(bytes: &[u8], most: usize) -> &[u8] {
     &bytes[..length]
 }
 
-fn quoted(bytes: &[u8], most: usize) -> String {
+fn clipped_text(bytes: &[u8], most: usize) -> String {
     String::from_utf8_lossy(c_string(bytes, most)).into()
 }
 

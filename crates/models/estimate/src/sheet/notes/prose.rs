@@ -74,11 +74,11 @@ struct Derivation {
 impl Derivation {
     /// The ratio after its wrong operands are put right.
     fn corrected(&self, all: &[Stated]) -> f64 {
-        corrected(all, &self.operands, self.ratio)
+        corrected_ratio(all, &self.operands, self.ratio)
     }
 }
 
-fn corrected(all: &[Stated], operands: &[Operand], ratio: f64) -> f64 {
+fn corrected_ratio(all: &[Stated], operands: &[Operand], ratio: f64) -> f64 {
     operands.iter().fold(ratio, |ratio, operand| {
         let correction = all[operand.place].correction;
         if operand.divides { ratio / correction } else { ratio * correction }
@@ -205,7 +205,7 @@ fn best_derivation(all: &[Stated], at: usize) -> Option<(Derivation, bool)> {
         let ratio =
             operands.iter().fold(1.0 / result.value(), |ratio, operand| ratio * operand.value);
         if let Some(best) = &best {
-            all_agree &= is_rounded(best.corrected(all) / corrected(all, operands, ratio));
+            all_agree &= is_rounded(best.corrected(all) / corrected_ratio(all, operands, ratio));
         }
         // Each operand adds 1%, so that the simpler of two equal derivations wins.
         let distance = ratio.max(1.0 / ratio) * (1.0 + 0.01 * operands.len() as f64);

@@ -30,7 +30,11 @@ pub fn next(tables: &[Summary], window_days: u16, options: &size_tiered::Options
 /// Plans to delete the tables with no write after `last_day`. Such a table must stay while it may
 /// hide an older entry in a table that has not expired, or in the memtable. `oldest_in_memtable` is
 /// a version.
-pub fn expired(tables: &[Summary], last_day: u16, oldest_in_memtable: Option<u32>) -> Option<Plan> {
+pub fn plan_expiry(
+    tables: &[Summary],
+    last_day: u16,
+    oldest_in_memtable: Option<u32>,
+) -> Option<Plan> {
     let mut old = listed(tables, |table| table.newest_day <= last_day);
     let overlaps_old = |table: &&Summary| old.iter().any(|(_, other)| table.overlaps(other.keys));
     let staying = tables.iter().filter(|table| table.newest_day > last_day).filter(overlaps_old);
