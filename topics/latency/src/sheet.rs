@@ -77,12 +77,12 @@ fn note(world: &World, index: usize, text: &str, line: &Line) -> Note {
 }
 
 /// The question about an ambiguous line, with a rewritten line for each answer.
-fn clarification(world: &World, line: usize, question: &Question) -> Clarification {
+fn clarification(world: &World, line_index: usize, question: &Question) -> Clarification {
     let setup = &world.setup;
-    let is_first = setup.open_question().is_some_and(|(first, _)| first == line);
+    let is_first = setup.open_question().is_some_and(|(first, _)| first == line_index);
     let has_results = is_first && setup.entries.len() <= MOST_ROWS;
     let rewrite = |choice: &Choice| {
-        let total = if has_results { total_with(world, line, &choice.line) } else { None };
+        let total = if has_results { total_with(world, line_index, &choice.line) } else { None };
         let label =
             total.map_or(choice.label.clone(), |total| format!("{}: {total}", choice.label));
         Rewrite { label, line: choice.line.clone() }
@@ -90,17 +90,17 @@ fn clarification(world: &World, line: usize, question: &Question) -> Clarificati
     let mut choices: Vec<_> = question.choices.iter().map(rewrite).collect();
     if !question.is_about_sheet {
         let note = LineRole::Note;
-        let line = note.given_to(&setup.entries[line].source.typed);
+        let line = note.given_to(&setup.entries[line_index].source.typed);
         choices.push(Rewrite { label: note.name().into(), line });
     }
     Clarification { question: question.text.into(), choices }
 }
 
 /// The median of the request if one of its lines were replaced. `None` if it would be incomplete.
-fn total_with(world: &World, line: usize, replacement: &str) -> Option<String> {
+fn total_with(world: &World, line_index: usize, replacement: &str) -> Option<String> {
     const SAMPLES: usize = 400;
     let mut lines: Vec<_> = world.setup.text.lines().collect();
-    lines[line] = replacement;
+    lines[line_index] = replacement;
     let path = Rc::new(world.read_path(&lines.join("\n")));
     if path.faults().next().is_some() {
         return None;
@@ -171,9 +171,9 @@ fn budget(world: &World, ns: f64) -> Note {
 
 /// The note beside a step: its median, its 99th percentile, and its share of the time of slow
 /// requests.
-fn step_note(world: &World, line: usize) -> Note {
+fn step_note(world: &World, line_index: usize) -> Note {
     let outcome = world.setup.outcome();
-    let Some(row) = outcome.rows.get(line) else { return Note::default() };
+    let Some(row) = outcome.rows.get(line_index) else { return Note::default() };
     if row.ran == 0.0 {
         return Note { result: "never runs".into(), ..Note::default() };
     }
@@ -211,8 +211,8 @@ impl Calculator<World> for PathEditor {
         suggestions::known_numbers(world.number_set())
     }
 
-    fn known_names(&self, world: &World, line: usize) -> Vec<KnownName> {
-        suggestions::known_names(&world.setup.entries, line, world.number_set())
+    fn known_names(&self, world: &World, line_index: usize) -> Vec<KnownName> {
+        suggestions::known_names(&world.setup.entries, line_index, world.number_set())
     }
 
     fn link_key(&self) -> &'static str {
@@ -223,10 +223,15 @@ impl Calculator<World> for PathEditor {
         page(world)
     }
 
-    fn line_details(&self, world: &World, _: &picture::ViewCache, line: usize) -> Option<Note> {
-        let Some(entry) = world.setup.entries.get(line) else { return Some(Note::default()) };
+    fn line_details(
+        &self,
+        world: &World,
+        _: &picture::ViewCache,
+        line_index: usize,
+    ) -> Option<Note> {
+        let Some(entry) = world.setup.entries.get(line_index) else { return Some(Note::default()) };
         let text = &entry.source.typed;
-        let note = note(world, line, text, &world.setup.path.lines[line]);
+        let note = note(world, line_index, text, &world.setup.path.lines[line_index]);
         let rewrite =
             |role: LineRole| Rewrite { label: role.name().into(), line: role.given_to(text) };
         let has_roles =

@@ -159,7 +159,7 @@ pub fn history(users: u32, seed: u64, ids: &mut Snowflake) -> Vec<Post> {
     let count = u64::from(crowd * CROWD_POSTS_EACH);
     // Each account posts once in the first round. Later posts have random authors.
     let mut author =
-        |post: u64| if post < crowd.into() { post as User } else { chance.below(crowd) };
+        |index: u64| if index < crowd.into() { index as User } else { chance.below(crowd) };
     let earlier =
         (0..count).map(|post| (post * CROWD_UNTIL_MS / count, LETTERED.start + author(post)));
     let last = LAST_POSTS.map(|(seconds, role)| (seconds * 1_000, role as User));

@@ -126,7 +126,7 @@ impl Layout {
             Area::around(middle, w.min(wanted.w), h.min(wanted.h))
         };
         let stations_of = |(chain, (from, to)): (Vec<usize>, &(usize, usize))| {
-            let sides = |slot: usize| direction.sides(place(&slots[slot]));
+            let sides = |index: usize| direction.sides(place(&slots[index]));
             // A wire only leaves its first slot, and only enters its last.
             let mut points: Vec<_> = chain.into_iter().flat_map(sides).skip(1).collect();
             points.pop();

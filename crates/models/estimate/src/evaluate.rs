@@ -26,8 +26,9 @@ pub struct Evaluation {
     /// The value if comma and point are swapped, as in `1.700` and `1,700`, if that is valid and
     /// different.
     pub alternative: Option<f64>,
+    /// The physical dimension, such as bytes per second.
     pub dimension: Dimension,
-    /// The dimension with money and counted nouns.
+    /// The full dimension: unlike `dimension`, it includes money and counted nouns such as users.
     pub dim: Dim,
     pub has_range: bool,
     /// Whether the result was written in per cent, as in `20%` and `1/5 in %`.

@@ -5,28 +5,28 @@ mod warning;
 
 use crate::web::dom::owned::listen;
 use crate::web::dom::signal::{State, Trigger};
-use crate::web::dom::storage::{self, Store as Area};
+use crate::web::dom::storage::{self, Store as BrowserStore};
 use crate::web::dom::visit::use_visit;
 use crate::web::dom::{browser, frame, notice};
 use crate::work::{Storage, Store, backup};
 use leptos::ev;
 use leptos::prelude::*;
 
-impl Storage for Area {
+impl Storage for BrowserStore {
     fn keys(&self) -> Vec<String> {
-        Area::keys(*self)
+        BrowserStore::keys(*self)
     }
 
     fn get(&self, key: &str) -> Option<String> {
-        Area::get(*self, key)
+        BrowserStore::get(*self, key)
     }
 
     fn set(&self, key: &str, value: &str) -> bool {
-        Area::set(*self, key, value)
+        BrowserStore::set(*self, key, value)
     }
 
     fn remove(&self, key: &str) {
-        Area::remove(*self, key);
+        BrowserStore::remove(*self, key);
     }
 }
 
@@ -51,7 +51,11 @@ impl Default for Connection {
             warning::mount_soon();
         }
         Connection {
-            store: Store::open(Box::new(Area::Lasting), Box::new(Area::Tab), now_ms),
+            store: Store::open(
+                Box::new(BrowserStore::Lasting),
+                Box::new(BrowserStore::Tab),
+                now_ms,
+            ),
             changed: Trigger::new(),
             is_persistent: State::new(false),
         }

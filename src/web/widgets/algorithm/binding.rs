@@ -23,11 +23,19 @@ const SCROLL_MARGIN: f64 = 8.0;
 struct Stepper {
     page: PageContext,
     walkthrough: State<Arc<Walkthrough>>,
-    /// The event that the reader has stepped to. The run's time alone cannot tell, because several
-    /// events may happen at once.
+    /// The index of the event that the reader has stepped to. The run's time alone cannot tell,
+    /// because several events may happen at once.
     chosen: State<Option<usize>>,
-    /// The event that is shown, and the participant to whose events the reader has limited them.
-    shown: State<(Option<usize>, Option<Subject>)>,
+    shown: State<Shown>,
+}
+
+/// What the stepper shows.
+#[derive(Clone, Copy, Default, PartialEq)]
+struct Shown {
+    /// `None` before the first event.
+    event_index: Option<usize>,
+    /// If the reader has chosen an actor, the stepper skips the events of all others.
+    only_actor: Option<Subject>,
 }
 
 /// Binds the rules and the stepper within `root`.
@@ -37,7 +45,7 @@ pub fn bind(root: &Bound, page: PageContext, step: &'static Step) {
         page,
         walkthrough: State::new(Arc::default()),
         chosen: State::new(None),
-        shown: State::new((None, None)),
+        shown: State::new(Shown::default()),
     };
     stepper.follow_run(rules.clone());
     stepper.bind_lines(&root.find(handle::ALGORITHM));
@@ -54,8 +62,8 @@ fn recorded_run(state: &PageState) -> (Link, Micros) {
 impl Stepper {
     /// Reads the event that is shown, and subscribes to it.
     fn with<T>(self, read: impl FnOnce(Cursor) -> T) -> T {
-        let (step, only) = self.shown.get();
-        read(Cursor { walkthrough: &self.walkthrough.get(), step, only })
+        let Shown { event_index, only_actor } = self.shown.get();
+        read(Cursor { walkthrough: &self.walkthrough.get(), step: event_index, only: only_actor })
     }
 
     fn follow_run(self, rules: Rules<'static>) {
@@ -71,8 +79,9 @@ impl Stepper {
             let walkthrough = walkthrough.get();
             let (now, _) = page.time();
             let is_actor = |subject: &Subject| walkthrough.has_actor(*subject);
-            let only = page.followed().filter(is_actor);
-            shown.set((walkthrough.step_at(now, chosen.get(), only), only));
+            let only_actor = page.followed().filter(is_actor);
+            let event_index = walkthrough.step_at(now, chosen.get(), only_actor);
+            shown.set(Shown { event_index, only_actor });
         });
     }
 
@@ -120,7 +129,7 @@ impl Stepper {
         });
     }
 
-    /// Choosing a participant follows it in the picture, too.
+    /// Choosing an actor follows it in the picture, too.
     fn bind_actors(self, list: Bound) {
         let page = self.page;
         list.on(ev::change, move |event| {
@@ -129,23 +138,22 @@ impl Stepper {
         });
         list.flag("hidden", move || !self.with(|cursor| cursor.has_sides()));
         let options = Memo::new(move |_| self.with(|cursor| cursor.actor_options().written()));
-        let only = Memo::new(move |_| self.shown.get().1);
+        let only_actor = Memo::new(move |_| self.shown.get().only_actor);
         effect(move || {
             let Some(element) = list.element() else { return };
             let options = options.get();
             if element.inner_html() != options {
                 element.set_inner_html(&options);
             }
-            let word = only.get().map(Subject::word).unwrap_or_default();
+            let word = only_actor.get().map(Subject::word).unwrap_or_default();
             let _ = js_sys::Reflect::set(element, &"value".into(), &word.into());
         });
     }
 
-    fn go_to(self, step: Option<usize>) {
-        let Some(at) = step.and_then(|step| self.walkthrough.get_untracked().time_of(step)) else {
-            return;
-        };
-        self.chosen.set(step);
+    fn go_to(self, event_index: Option<usize>) {
+        let Some(index) = event_index else { return };
+        let Some(at) = self.walkthrough.get_untracked().time_of(index) else { return };
+        self.chosen.set(event_index);
         self.page.update(|state| state.pause_at(at));
     }
 }

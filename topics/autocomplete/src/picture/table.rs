@@ -18,26 +18,26 @@ const MIXING_STRIDE: usize = 10_613;
 pub fn draw(sketch: &mut Sketch, area: Area, moment: &Moment<Service>) -> Note {
     let queries = moment.after.trie.queries();
     let prefix = moment.after.prefix();
-    let read = moment.cost().visited as usize;
+    let read_count = moment.cost().visited as usize;
 
-    let drawn = queries.len().min(MOST_ROWS);
-    let columns = (drawn as f32 * area.w / area.h / ROW_ASPECT).sqrt().max(1.0) as usize;
-    let rows = drawn.div_ceil(columns).max(1);
+    let drawn_count = queries.len().min(MOST_ROWS);
+    let columns = (drawn_count as f32 * area.w / area.h / ROW_ASPECT).sqrt().max(1.0) as usize;
+    let rows = drawn_count.div_ceil(columns).max(1);
     let grid = area.grid(columns, 1, sketch.space.small);
-    let highest = queries.iter().map(|query| query.count).fold(1, Ord::max);
-    let mut lowest_match: Option<Point> = None;
-    for index in 0..drawn {
+    let highest_count = queries.iter().map(|query| query.count).fold(1, Ord::max);
+    let mut bottom_match: Option<Point> = None;
+    for index in 0..drawn_count {
         let Some(query) = queries.get(index * MIXING_STRIDE % queries.len()) else { continue };
         let row = grid.cell(index / rows).row(index % rows, rows);
         // Not every query may be drawn, so compare shares: index / drawn < read / queries.
-        let is_read = index * queries.len() < read * drawn;
+        let is_read = index * queries.len() < read_count * drawn_count;
         let colour = match (is_read, query.text.starts_with(&prefix)) {
             (false, _) => Token::Soft,
             (true, false) => SEARCHED,
             (true, true) => SUGGESTED,
         };
-        if colour == SUGGESTED && lowest_match.is_none_or(|lowest| lowest.y < row.bottom()) {
-            lowest_match = Some(row.bottom_middle());
+        if colour == SUGGESTED && bottom_match.is_none_or(|point| point.y < row.bottom()) {
+            bottom_match = Some(row.bottom_middle());
         }
 
         // A row that is too low for text is a plain stripe.
@@ -54,14 +54,18 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: &Moment<Service>) -> Note {
         let [name, bar] =
             row.padded(sketch.space.medium, 0.0).columns(0.0, [Track::rest(), Track::rest()]);
         sketch.rect(row, CELL_CORNER * sketch.em, Style::filled(tint(colour)));
-        sketch.meter(bar.flattened_to(sketch.em), query.count as f32 / highest as f32, colour);
+        sketch.meter(
+            bar.flattened_to(sketch.em),
+            query.count as f32 / highest_count as f32,
+            colour,
+        );
         sketch.label(sketch.clipped(Text::name(&query.text), name.w), Place::left_in(name));
     }
 
     if moment.after.suggestions.is_none() {
         return (Text::note("Which queries begin with your text?"), None);
     }
-    let rows_read = count(read, "row");
+    let rows_read = count(read_count, "row");
     let matching = number(queries.iter().filter(|query| query.text.starts_with(&prefix)).count());
-    (Text::note(&format!("All {rows_read} are read, and {matching} match.")), lowest_match)
+    (Text::note(&format!("All {rows_read} are read, and {matching} match.")), bottom_match)
 }

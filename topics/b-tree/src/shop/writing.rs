@@ -55,13 +55,13 @@ fn disk_accesses(orders: &Orders) -> u32 {
 }
 
 impl Shop {
-    pub(super) fn animate_adding(&mut self, orders: u32, story: &mut Story<Database>) {
-        let new = count(orders as usize, "order");
+    pub(super) fn animate_adding(&mut self, order_count: u32, story: &mut Story<Database>) {
+        let new = count(order_count as usize, "order");
         let first_new = Some(self.orders.count() + 1);
         self.activity =
             Activity { statement: format!("INSERT {new}"), first_new, ..Activity::default() };
         let mut changed: Vec<Address> = Vec::new();
-        for _ in 0..orders {
+        for _ in 0..order_count {
             for address in self.orders.add(Row::random(&mut self.random)) {
                 if !changed.contains(&address) {
                     changed.push(address);
@@ -81,7 +81,7 @@ impl Shop {
                 vec![Tally { label: "pages changed", pages: pages_so_far as u32 }];
             let (head, note) = match index {
                 None => ("The table grows at its end.", "New rows go to the end of the table."),
-                Some(_) if pages.len() > orders as usize => {
+                Some(_) if pages.len() > order_count as usize => {
                     ("An index makes room.", "A full page has shared its entries.")
                 }
                 Some(_) => ("An index is updated.", "Each index needs an entry too."),

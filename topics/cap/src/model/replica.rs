@@ -172,8 +172,8 @@ impl Replica {
 
     /// Stops working on a request whose client has given up. What the request has already written
     /// stays.
-    pub fn abandon(&mut self, request: u32) {
-        self.waiting.retain(|waiting| waiting.request.id != request);
+    pub fn abandon(&mut self, request_id: u32) {
+        self.waiting.retain(|waiting| waiting.request.id != request_id);
     }
 
     fn others(&self) -> impl Iterator<Item = ReplicaId> + use<> {

@@ -3,8 +3,7 @@
 
 use crate::model::{Design, Operation};
 use crate::record::Call;
-use crate::verdicts::Invariant;
-use crate::verdicts::{Guarantee, verdict};
+use crate::verdicts::{self, Guarantee, Invariant};
 use crate::{World, replicas};
 use draw::scene::Token;
 use histories::order::Verdict;
@@ -31,9 +30,9 @@ pub fn draw(sketch: &mut Sketch, world: &World, area: Area) {
     }
 }
 
-/// The verdict on a guarantee, and its name.
+/// The verdict to show for a guarantee, and its name with the reason why it is still undecided.
 fn verdict_and_label(world: &World, guarantee: Guarantee) -> (Verdict, Text) {
-    let (verdict, remark) = match verdict(world, guarantee) {
+    let (verdict, remark) = match verdicts::verdict(world, guarantee) {
         Verdict::Holds if !is_tested(world, guarantee) => (Verdict::Undecided, ": untested"),
         Verdict::Holds if guarantee == Guarantee::Eventual && !replicas::agree(world) => {
             (Verdict::Undecided, ": not yet")
@@ -51,10 +50,11 @@ fn is_tested(world: &World, guarantee: Guarantee) -> bool {
     let has_read = |call: &Call| !matches!(call.request.operation, Operation::Write(_));
     let reads_own_copy = matches!(world.settings.design(), Design::Anywhere | Design::Causal)
         || matches!(world.settings.read(), Operation::LocalRead);
-    let has_unread_stale_copy = reads_own_copy && !replicas::agree(world);
+    // While the copies differ, one more read could still return a stale value.
+    let could_read_stale_copy = reads_own_copy && !replicas::agree(world);
     match guarantee {
         Guarantee::Eventual => ended.any(Call::is_write),
-        Guarantee::Linearizable => ended.any(has_read) && !has_unread_stale_copy,
+        Guarantee::Linearizable => ended.any(has_read) && !could_read_stale_copy,
         _ => ended.any(has_read),
     }
 }
@@ -105,8 +105,8 @@ fn draw_sign(sketch: &mut Sketch, area: Area, verdict: Verdict) {
     }
 }
 
-/// Shows at the right of the heading whether the run has been available so far, and perhaps
-/// linearizable.
+/// Draws a badge at the right of the heading that says whether the run has been available so far.
+/// `with_consistency` adds a second badge, for linearizability.
 pub fn draw_heading_badges(
     sketch: &mut Sketch,
     world: &World,

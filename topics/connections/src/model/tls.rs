@@ -19,7 +19,7 @@ explainer::choice! {
     pub enum Stranger {
         Reads = ("reads", "Reads"),
         Changes = ("changes", "Changes a byte"),
-        Poses = ("poses", "Poses as the server"),
+        PosesAsServer = ("poses", "Poses as the server"),
     }
 }
 
@@ -41,14 +41,14 @@ impl Exchange {
         cipher: &Cipher,
     ) -> Exchange {
         let is_encrypted = tls != Tls::None;
-        if is_encrypted && stranger == Stranger::Poses && checks_certificate {
+        if is_encrypted && stranger == Stranger::PosesAsServer && checks_certificate {
             return Exchange::default();
         }
 
         let open =
             |record: &[u8]| if is_encrypted { cipher.open(record) } else { Some(record.to_vec()) };
         let mut record = if is_encrypted { cipher.seal(MESSAGE) } else { MESSAGE.to_vec() };
-        if stranger == Stranger::Poses {
+        if stranger == Stranger::PosesAsServer {
             // The phone has agreed on its key with the stranger, who passes the message on over a
             // second connection.
             let message = open(&record).unwrap_or_default();

@@ -144,7 +144,7 @@ fn draw_bytes(sketch: &mut Sketch, row: Area, bytes: &[u8], is_changed: bool) {
 
 /// Who holds the phone's key, and the certificates if the stranger shows one.
 fn draw_credentials(sketch: &mut Sketch, world: &World, column: Area) {
-    let poses = world.settings.stranger == Stranger::Poses;
+    let is_impostor = world.settings.stranger == Stranger::PosesAsServer;
     let [server, stranger, phone] = [0, 1, 2].map(|row| column.row(row, 3));
     let line = LINE_HEIGHT * sketch.em;
     // A row has room for a certificate, and for a key below it.
@@ -159,7 +159,7 @@ fn draw_credentials(sketch: &mut Sketch, world: &World, column: Area) {
     };
 
     let is_agreed = world.elapsed >= KEYS_AGREED;
-    if poses {
+    if is_impostor {
         certificate(sketch, server_card, "trusted", Token::Green);
         certificate(sketch, stranger_card, "self-signed", Token::Orange);
         if is_agreed {
@@ -181,7 +181,7 @@ fn draw_credentials(sketch: &mut Sketch, world: &World, column: Area) {
     }
 
     if is_agreed && world.exchange.is_sent() {
-        let key_holders = if poses { [stranger_key, phone_key] } else { [server, phone] };
+        let key_holders = if is_impostor { [stranger_key, phone_key] } else { [server, phone] };
         for place in key_holders {
             let length = KEY_LENGTH * sketch.em;
             sketch.key(place.middle().left(length / 2.0), length, Token::Green);

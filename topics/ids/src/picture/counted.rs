@@ -276,20 +276,21 @@ impl Picture<'_> {
     }
 
     /// A machine's wire to the ticket servers, with its request on the way there and back.
-    fn draw_trip(&mut self, junction: Point, machine: usize) {
-        let port = self.rack(machine).left_middle();
+    fn draw_trip(&mut self, junction: Point, machine_index: usize) {
+        let port = self.rack(machine_index).left_middle();
         let x = self.bands.gutter.x + THIN;
         let corners = [port, Point { x, ..port }, Point { x, ..junction }, junction];
         let wire = Path::rounded(&corners, CELL_CORNER * self.sketch.em);
         self.sketch.wire(&wire);
-        if let Some(back) = self.world.machines.get(machine).and_then(|machine| machine.wakes) {
+        if let Some(back) = self.world.machines.get(machine_index).and_then(|machine| machine.wakes)
+        {
             // The dot is at the far end of the wire after half of the trip.
             let progress = between(self.at, back.saturating_sub(ROUND_TRIP), back);
             let share = 1.0 - (1.0 - 2.0 * progress).abs();
             self.sketch.circle(
                 wire.point_at(share),
                 MARK_ARM * self.sketch.em,
-                Style::filled(hue(machine)),
+                Style::filled(hue(machine_index)),
             );
         }
     }

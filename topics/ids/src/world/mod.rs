@@ -61,8 +61,8 @@ pub struct World {
     next_arrival: Option<Micros>,
 }
 
-pub fn letter(machine: usize) -> &'static str {
-    ["A", "B", "C", "D"].get(machine).unwrap_or(&"?")
+pub fn letter(machine_index: usize) -> &'static str {
+    ["A", "B", "C", "D"].get(machine_index).unwrap_or(&"?")
 }
 
 /// The object in the picture with this kind and index, such as `machine-1` for the first machine.
@@ -221,62 +221,62 @@ impl World {
     }
 
     /// Asks a machine for this many ids. `tone` is that of the event if nothing goes wrong.
-    pub fn request(&mut self, at: Micros, machine: usize, ids: u32, tone: Tone) {
+    pub fn request(&mut self, at: Micros, machine_index: usize, ids: u32, tone: Tone) {
         let first_answer = self.ledger.answers.len();
-        self.machines[machine].waiting.extend((0..ids).map(|_| at));
-        if self.machines[machine].wakes.is_none() {
-            self.serve(at, machine);
+        self.machines[machine_index].waiting.extend((0..ids).map(|_| at));
+        if self.machines[machine_index].wakes.is_none() {
+            self.serve(at, machine_index);
         }
-        self.report_answers(at, machine, first_answer, tone);
+        self.report_answers(at, machine_index, first_answer, tone);
     }
 
-    fn wake(&mut self, at: Micros, machine: usize) {
+    fn wake(&mut self, at: Micros, machine_index: usize) {
         let first_answer = self.ledger.answers.len();
-        let is_backlog = self.machines[machine].waiting.len() > 1;
-        self.machines[machine].wakes = None;
+        let is_backlog = self.machines[machine_index].waiting.len() > 1;
+        self.machines[machine_index].wakes = None;
         if self.settings.scheme == Scheme::Ticket {
-            self.fetch_block(at, machine);
+            self.fetch_block(at, machine_index);
         }
-        self.serve(at, machine);
+        self.serve(at, machine_index);
         let tone = if is_backlog || self.settings.rate == 0 { Tone::Plain } else { Tone::Minor };
-        self.report_answers(at, machine, first_answer, tone);
+        self.report_answers(at, machine_index, first_answer, tone);
     }
 
     /// The ticket servers are asked in turn, and a crashed one is passed over.
-    fn fetch_block(&mut self, at: Micros, machine: usize) {
+    fn fetch_block(&mut self, at: Micros, machine_index: usize) {
         let servers = self.servers.len();
         let mut turns = (0..servers).map(|turn| (self.trips + turn) % servers);
         let running = turns.find(|server| self.servers[*server].is_running);
         match running.and_then(|server| self.servers[server].tickets.take()) {
             Some(block) => {
                 self.trips += 1;
-                self.machines[machine].generator = Generator::Block(block);
+                self.machines[machine_index].generator = Generator::Block(block);
             }
             None => {
-                while !self.machines[machine].waiting.is_empty() {
-                    self.answer(at, machine, Err(Failure::NoTicketServer));
+                while !self.machines[machine_index].waiting.is_empty() {
+                    self.answer(at, machine_index, Err(Failure::NoTicketServer));
                 }
             }
         }
     }
 
     /// Answers a machine's requests until it has to wait.
-    fn serve(&mut self, at: Micros, machine: usize) {
-        while !self.machines[machine].waiting.is_empty() {
-            let result = self.machines[machine].generate(at);
+    fn serve(&mut self, at: Micros, machine_index: usize) {
+        while !self.machines[machine_index].waiting.is_empty() {
+            let result = self.machines[machine_index].generate(at);
             if result == Err(Refusal::UsedUp) {
                 let is_ticket = self.settings.scheme == Scheme::Ticket;
-                self.machines[machine].wakes =
+                self.machines[machine_index].wakes =
                     Some(if is_ticket { at + ROUND_TRIP } else { (at / MS + 1) * MS });
                 return;
             }
-            self.answer(at, machine, result.map_err(Failure::Refused));
+            self.answer(at, machine_index, result.map_err(Failure::Refused));
         }
     }
 
     /// Answers a machine's oldest request.
-    fn answer(&mut self, at: Micros, machine: usize, result: Result<Id, Failure>) {
-        let wait = at - self.machines[machine].waiting.pop_front().unwrap_or(at);
+    fn answer(&mut self, at: Micros, machine_index: usize, result: Result<Id, Failure>) {
+        let wait = at - self.machines[machine_index].waiting.pop_front().unwrap_or(at);
         if wait > 0 {
             self.delayed += 1;
         }
@@ -286,11 +286,10 @@ impl World {
             Ok(id) => id.bits(),
             Err(_) => 0,
         };
-        let clock_ms = self.machines[machine].clock_ms(at);
-        let machine = machine as u8;
+        let clock_ms = self.machines[machine_index].clock_ms(at);
         let answer = Answer {
             at,
-            machine,
+            machine: machine_index as u8,
             clock_ms,
             result,
             value,

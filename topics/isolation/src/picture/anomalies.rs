@@ -22,8 +22,8 @@ const MIN_WIDTH_WITH_FULL_NAME: Em = Em(5.2);
 /// The least that the cells take of the width.
 const SHARE_OF_CELLS: f32 = 0.58;
 
-pub fn cell_subject(cell: usize) -> Subject {
-    SubjectKind::Cell.subject(cell as u32 + 1)
+pub fn cell_subject(cell_index: usize) -> Subject {
+    SubjectKind::Cell.subject(cell_index as u32 + 1)
 }
 
 /// The areas of the table.
@@ -54,8 +54,8 @@ impl Table {
         Table { products, levels, names, cells, legend, gap: sketch.space.medium }
     }
 
-    fn cell(&self, cell: usize) -> Area {
-        let (row, column) = table::place(cell);
+    fn cell(&self, cell_index: usize) -> Area {
+        let (row, column) = table::place(cell_index);
         let (without_gap, _) = self.cells.split_right(self.gap);
         let area = without_gap.row(row, ROWS.len()).column(column, COLUMNS.len());
         let is_second =

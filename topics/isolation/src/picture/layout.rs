@@ -329,9 +329,15 @@ impl Layout {
     }
 
     /// The room for a step's text, which must suffice both before and after the step is sent.
-    fn text_height(&self, sketch: &Sketch, world: &World, step: u32, beat: Option<&Beat>) -> f32 {
+    fn text_height(
+        &self,
+        sketch: &Sketch,
+        world: &World,
+        step_index: u32,
+        beat: Option<&Beat>,
+    ) -> f32 {
         let height = |beat| {
-            let lines = labels::lines(sketch, world, self, step, beat);
+            let lines = labels::lines(sketch, world, self, step_index, beat);
             labels::height(sketch, &lines, self.text_width())
         };
         let is_delayed_answer = beat.is_some_and(|beat| beat.has_waited);
@@ -344,8 +350,8 @@ impl Layout {
         self.table.y + self.card_height / 2.0
     }
 
-    pub fn y(&self, beat: usize) -> f32 {
-        self.ys.get(beat).copied().unwrap_or(self.table.bottom())
+    pub fn y(&self, beat_index: usize) -> f32 {
+        self.ys.get(beat_index).copied().unwrap_or(self.table.bottom())
     }
 
     /// The height that time has reached after this many beats.
@@ -391,8 +397,8 @@ impl Layout {
     }
 
     /// A beat on its session's line.
-    pub fn mark(&self, beat: usize, session: Session) -> Point {
-        Point::new(self.line_x(session), self.y(beat))
+    pub fn mark(&self, beat_index: usize, session: Session) -> Point {
+        Point::new(self.line_x(session), self.y(beat_index))
     }
 
     pub fn text_width(&self) -> f32 {
@@ -426,8 +432,8 @@ impl Layout {
     }
 
     /// The area of a beat's mark and the first line of its text, by which it is dragged.
-    pub fn grip(&self, beat: usize, session: Session) -> Area {
-        let mark = Area::of_disc(self.mark(beat, session), HALF_LINE * self.em);
+    pub fn grip(&self, beat_index: usize, session: Session) -> Area {
+        let mark = Area::of_disc(self.mark(beat_index, session), HALF_LINE * self.em);
         self.side(session).texts.in_row(mark).union(mark)
     }
 }

@@ -152,8 +152,8 @@ impl<'a> Picture<'a> {
         picture
     }
     /// How much of a beat is drawn, from 0 to 1.
-    fn progress_of(&self, beat: usize) -> f32 {
-        if beat + 1 == self.beats.len() { self.progress } else { 1.0 }
+    fn progress_of(&self, beat_index: usize) -> f32 {
+        if beat_index + 1 == self.beats.len() { self.progress } else { 1.0 }
     }
 
     /// Keeps labels off the area of a bar, an arrow or a sign. The parts that pass behind a card
@@ -303,12 +303,12 @@ impl<'a> Picture<'a> {
     }
 
     /// A point beside a step's mark, on the side of the rows.
-    fn beside_step(&self, beat: usize) -> Point {
+    fn beside_step(&self, beat_index: usize) -> Point {
         const BESIDE_LINES: Em = Em(0.62);
-        let session = self.beats.get(beat).map_or(0, |beat| beat.session);
+        let session = self.beats.get(beat_index).map_or(0, |beat| beat.session);
         let x = self.layout.innermost_line_x(session)
             + self.layout.inwards(session) * (BESIDE_LINES * self.sketch.em);
-        Point::new(x, self.layout.y(beat))
+        Point::new(x, self.layout.y(beat_index))
     }
 
     fn draw_note(&mut self) {

@@ -38,15 +38,19 @@ impl<'a> Picture<'a> {
     }
 
     /// Whether the arrow of a version's write has come far enough for the version to be drawn.
-    pub(super) fn has_card(&self, version: u32) -> bool {
-        self.scenario.run.origin(version).is_none_or(|beat| self.progress_of(beat) >= APPEARS_AT)
+    pub(super) fn has_card(&self, version_number: u32) -> bool {
+        self.scenario
+            .run
+            .origin(version_number)
+            .is_none_or(|beat| self.progress_of(beat) >= APPEARS_AT)
     }
 
-    pub(super) fn card(&self, version: u32) -> Area {
+    pub(super) fn card(&self, version_number: u32) -> Area {
         let run = &self.scenario.run;
         let all_versions = &run.state_after(run.beats.len()).versions;
-        let id = all_versions.get(version as usize).map_or(0, |version| version.id);
-        let y = run.origin(version).map_or(self.layout.first_y(), |beat| self.layout.y(beat));
+        let id = all_versions.get(version_number as usize).map_or(0, |version| version.id);
+        let y =
+            run.origin(version_number).map_or(self.layout.first_y(), |beat| self.layout.y(beat));
         self.layout.card(id, y)
     }
 

@@ -1,5 +1,6 @@
-//! The table below a trace, with the median and p99 of one call, of each top-level step (*part*) of
-//! the request, and of the whole.
+//! The table below a trace, with the median and p99 of one call, of each part of the request, and
+//! of the whole. A `Leg` is one step of the request, a *part* is a top-level step, and a *call* is
+//! one run of a step that has no steps under it.
 
 use crate::legs::Leg;
 use crate::model::path::Distribution;
@@ -15,8 +16,8 @@ const MAX_TABLE_WIDTH: Em = Em(36.0);
 /// requests.
 const COLUMNS: [f32; 4] = [2.3, 1.0, 1.0, 1.5];
 
-/// The time of one call, if all calls have the same.
-fn one_call(setup: &Setup) -> Option<&Distribution> {
+/// The time of one call, if it is equal for all steps that stand alone (`Leg::is_countable`).
+fn common_call_time(setup: &Setup) -> Option<&Distribution> {
     let mut times = setup.legs.iter().filter(|leg| leg.is_countable).map(|leg| leg.time.as_ref());
     let first = times.next()?;
     if times.all(|other| other == first) { first } else { None }
@@ -36,7 +37,7 @@ fn parts_with_a_row<'a>(parts: &'a [&'a Leg]) -> &'a [&'a Leg] {
 pub fn line_count(setup: &Setup, parts: &[&Leg]) -> usize {
     const HEAD_AND_WHOLE: usize = 2;
     let mut count = HEAD_AND_WHOLE + parts_with_a_row(parts).len();
-    if one_call(setup).is_some() {
+    if common_call_time(setup).is_some() {
         count += 1;
     }
     if replica_leg(setup).is_some() {
@@ -57,15 +58,19 @@ pub fn draw(sketch: &mut Sketch, area: Area, world: &World, parts: &[&Leg]) {
     if !parts_with_a_row(parts).is_empty() {
         head.push(Text::soft("share of p99").or("of p99"));
     }
-    let mut rows = vec![head];
-    if let Some(call) = one_call(setup) {
-        rows.push(vec![plain("one call"), plain(&time(call.at(0.5))), plain(&time(call.at(0.99)))]);
+    let mut table = vec![head];
+    if let Some(call) = common_call_time(setup) {
+        table.push(vec![
+            plain("one call"),
+            plain(&time(call.at(0.5))),
+            plain(&time(call.at(0.99))),
+        ]);
     }
-    if let Some((leg, row)) =
-        replica_leg(setup).and_then(|leg| Some((leg, outcome.rows.get(leg.line)?)))
+    if let Some(leg) = replica_leg(setup)
+        && let Some(measured) = outcome.rows.get(leg.line)
     {
-        let [median, p99] = step_times(row);
-        rows.push(
+        let [median, p99] = step_times(measured);
+        table.push(
             [format!("first of {} replicas", leg.count), median, p99]
                 .iter()
                 .map(|words| plain(words))
@@ -73,9 +78,9 @@ pub fn draw(sketch: &mut Sketch, area: Area, world: &World, parts: &[&Leg]) {
         );
     }
     for leg in parts_with_a_row(parts) {
-        let Some(row) = outcome.rows.get(leg.line) else { continue };
-        let [median, p99] = part_times(setup, row);
-        let share = slow_percent(&outcome, row.slow.took) + "%";
+        let Some(measured) = outcome.rows.get(leg.line) else { continue };
+        let [median, p99] = part_times(setup, measured);
+        let share = slow_percent(&outcome, measured.slow.took) + "%";
         let text_of = |label: &str| {
             plain(&if sketch.size == Size::Phone {
                 leg.label_with_count(label)
@@ -84,20 +89,21 @@ pub fn draw(sketch: &mut Sketch, area: Area, world: &World, parts: &[&Leg]) {
             })
         };
         let name = sketch.clipped_among(&leg.label, &setup.labels(), columns[0].w, &text_of);
-        rows.push(vec![name, plain(&median), plain(&p99), plain(&share)]);
+        table.push(vec![name, plain(&median), plain(&p99), plain(&share)]);
     }
     let whole = [
         ("whole request".into(), Token::Ink),
         (median(world), Token::Blue),
         (p99(world), Token::Orange),
     ];
-    rows.push(whole.iter().map(|(words, colour)| Text::name(words).small().ink(*colour)).collect());
+    table
+        .push(whole.iter().map(|(words, colour)| Text::name(words).small().ink(*colour)).collect());
 
     // Draw the rows, with a rule below the header and one above the whole request.
-    let count = rows.len();
-    for (index, cells) in rows.into_iter().enumerate() {
-        let row = area.row(index, count);
-        if index == 1 || index + 1 == count {
+    let row_count = table.len();
+    for (index, cells) in table.into_iter().enumerate() {
+        let row = area.row(index, row_count);
+        if index == 1 || index + 1 == row_count {
             sketch.line(row.top_left(), row.top_right(), Style::line(Token::Line, HAIRLINE));
         }
         for (column_index, (text, column)) in cells.into_iter().zip(columns).enumerate() {

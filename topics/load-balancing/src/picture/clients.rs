@@ -118,10 +118,11 @@ fn source(lane: &Lane) -> Point {
 }
 
 /// The path of a user's requests to its balancer.
-fn path_to_balancer(sketch: &Sketch, lane: &Lane, user: usize) -> Path {
-    let inlet = lane.housing_of(lane.pool.balancer_of(user)).area.left_middle();
-    let end = if lane.pool.settings.keeps_connections() { port_of(lane, user) } else { inlet };
-    Path::at(start_of_requests(sketch, lane, user)).sweep_to(end)
+fn path_to_balancer(sketch: &Sketch, lane: &Lane, user_index: usize) -> Path {
+    let inlet = lane.housing_of(lane.pool.balancer_of(user_index)).area.left_middle();
+    let end =
+        if lane.pool.settings.keeps_connections() { port_of(lane, user_index) } else { inlet };
+    Path::at(start_of_requests(sketch, lane, user_index)).sweep_to(end)
 }
 
 pub fn user_count(lane: &Lane) -> usize {
@@ -141,10 +142,11 @@ struct UserPlaces {
     cookie: Area,
 }
 
-fn places_of(sketch: &Sketch, lane: &Lane, user: usize) -> UserPlaces {
+fn places_of(sketch: &Sketch, lane: &Lane, user_index: usize) -> UserPlaces {
     const DIGIT: Em = Em(0.65);
     let em = sketch.em;
-    let row = lane.plan.clients.row(user, user_count(lane)).flattened_to(MAX_USER_HEIGHT * em);
+    let row =
+        lane.plan.clients.row(user_index, user_count(lane)).flattened_to(MAX_USER_HEIGHT * em);
     let cell = row.split_right(row.w / 5.0).0;
     let digits = if user_count(lane) < 10 { 1.0 } else { 2.0 };
     let (number, rest) = cell.split_left(digits * (DIGIT * em) + sketch.space.tiny);
@@ -157,29 +159,29 @@ fn places_of(sketch: &Sketch, lane: &Lane, user: usize) -> UserPlaces {
 }
 
 /// Where a user's requests begin.
-pub fn start_of_requests(sketch: &Sketch, lane: &Lane, user: usize) -> Point {
-    if !has_single_users(sketch, lane) || user >= user_count(lane) {
+pub fn start_of_requests(sketch: &Sketch, lane: &Lane, user_index: usize) -> Point {
+    if !has_single_users(sketch, lane) || user_index >= user_count(lane) {
         return source(lane);
     }
-    let cookie = places_of(sketch, lane, user).cookie;
+    let cookie = places_of(sketch, lane, user_index).cookie;
     cookie.right_middle().right(sketch.space.small)
 }
 
-fn draw_user(sketch: &mut Sketch, lane: &Lane, user: usize) {
+fn draw_user(sketch: &mut Sketch, lane: &Lane, user_index: usize) {
     let pool = lane.pool;
-    let state = pool.users.get(user).copied().unwrap_or_default();
+    let state = pool.users.get(user_index).copied().unwrap_or_default();
     if !pool.settings.keeps_connections() {
         let is_latest = lane
-            .decision(pool.balancer_of(user))
-            .is_some_and(|decision| usize::from(decision.user) == user);
+            .decision(pool.balancer_of(user_index))
+            .is_some_and(|decision| usize::from(decision.user) == user_index);
         let style =
             if is_latest { Style::line(Token::Ink, MEDIUM) } else { Style::line(QUIET, HAIRLINE) };
-        sketch.path(&path_to_balancer(sketch, lane, user), style);
+        sketch.path(&path_to_balancer(sketch, lane, user_index), style);
     }
 
-    let UserPlaces { cell, number, figure, cookie } = places_of(sketch, lane, user);
+    let UserPlaces { cell, number, figure, cookie } = places_of(sketch, lane, user_index);
     if pool.settings.has_local_sessions() || !lane.shown.sessions {
-        sketch.label(Text::name(&(user + 1).to_string()).small(), Place::inside(number));
+        sketch.label(Text::name(&(user_index + 1).to_string()).small(), Place::inside(number));
     }
     sketch.person(figure.middle(), figure.w, ink_of(pool, state));
     if !cookie.is_empty()

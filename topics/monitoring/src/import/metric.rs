@@ -176,11 +176,11 @@ impl Metric {
     }
 
     /// Where the counts of a bucket of `combined` are in the paste.
-    pub fn places(&self, bucket: usize) -> impl Iterator<Item = Span> {
+    pub fn places(&self, bucket_index: usize) -> impl Iterator<Item = Span> {
         let bound = self
             .combined
             .as_ref()
-            .and_then(|histogram| histogram.upper_bounds.get(bucket).copied())
+            .and_then(|histogram| histogram.upper_bounds.get(bucket_index).copied())
             .unwrap_or(f64::INFINITY);
         self.sets.iter().filter_map(move |set| set.place(bound))
     }

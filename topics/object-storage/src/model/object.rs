@@ -80,17 +80,18 @@ impl Object {
 
     /// Computes a shard anew, and returns its rack. A dead rack is replaced if its zone has no
     /// empty one running.
-    pub fn rebuild(&mut self, shard: usize, zones: u32) -> Option<u32> {
-        let bytes = compute_shard(shard as u32, self.sources().get(..self.code.data as usize)?);
-        let old_rack = self.shards[shard].rack;
+    pub fn rebuild(&mut self, shard_index: usize, zones: u32) -> Option<u32> {
+        let bytes =
+            compute_shard(shard_index as u32, self.sources().get(..self.code.data as usize)?);
+        let old_rack = self.shards[shard_index].rack;
         let is_running = |rack: u32| !self.is_rack_dead[rack as usize];
         let mut same_zone = (0..self.racks())
             .filter(|rack| self.zone_of(*rack, zones) == self.zone_of(old_rack, zones));
         let spare = same_zone.find(|rack| is_running(*rack) && self.shard_in(*rack).is_none());
         let rack = if is_running(old_rack) { old_rack } else { spare.unwrap_or(old_rack) };
         self.is_rack_dead[rack as usize] = false;
-        self.shards[shard].rack = rack;
-        self.shards[shard].bytes = Some(bytes.into());
+        self.shards[shard_index].rack = rack;
+        self.shards[shard_index].bytes = Some(bytes.into());
         Some(rack)
     }
 }

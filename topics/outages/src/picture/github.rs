@@ -86,8 +86,8 @@ pub fn draw(sketch: &mut Sketch, replay: &Replay) {
 
     let east_end = east.point(0.0, CABLE_HEIGHT_SHARE);
     let west_end = west.point(1.0, CABLE_HEIGHT_SHARE);
-    let on_cable = draw_cable(sketch, replay, east_end, west_end);
-    let on_detour = draw_app(sketch, replay, primary);
+    let cable_point = draw_cable(sketch, replay, east_end, west_end);
+    let detour_point = draw_app(sketch, replay, primary);
 
     replay.part(sketch, primary, "database");
     let machines = world.machines("database");
@@ -101,13 +101,14 @@ pub fn draw(sketch: &mut Sketch, replay: &Replay) {
     if has_failed_over {
         draw_failover_arrow(sketch, replay, east, west);
     }
-    if on_detour.is_some() && writes.only_east > 0 {
+    let takes_detour = detour_point.is_some();
+    if takes_detour && writes.only_east > 0 {
         sketch.label(Text::soft("unreplicated").ink(Token::Red), Place::left_of(bracket));
     }
 
     let primary_machine = if has_failed_over { machines.get(1) } else { machines.first() };
     let is_primary_down = primary_machine.is_some_and(|machine| machine.health == Health::Crashed);
-    let (text, target) = if let Some(point) = on_detour {
+    let (text, target) = if let Some(point) = detour_point {
         ("Every write now crosses the continent.".into(), point.down(sketch.em / 2.0))
     } else if writes.only_east > 0 {
         let unreplicated = count(writes.only_east, "confirmed write");
@@ -115,9 +116,9 @@ pub fn draw(sketch: &mut Sketch, replay: &Replay) {
     } else if is_primary_down {
         ("The primary is down, so writes fail.".into(), primary.point(0.1, 0.96))
     } else if world.is_cut() {
-        ("No write crosses the partition.".into(), on_cable)
+        ("No write crosses the partition.".into(), cable_point)
     } else {
-        ("Each write is replicated to the west.".into(), on_cable)
+        ("Each write is replicated to the west.".into(), cable_point)
     };
     replay.note(sketch, replay.place(NOTE), &text, Some(target));
 }
@@ -166,7 +167,7 @@ fn draw_app(sketch: &mut Sketch, replay: &Replay, primary: Area) -> Option<Point
     let strength = share(replay.figures("users").answered, MOST_CALLS);
     let has_failed_over = replay.world.primary_region() == Region::West;
 
-    let on_detour = if has_failed_over && !replay.world.is_cut() {
+    let detour_point = if has_failed_over && !replay.world.is_cut() {
         Some(draw_detour(sketch, replay, rack, primary, strength))
     } else {
         let route = Path::at(rack.top_middle()).line_to(replay.place(EAST).bottom_middle());
@@ -179,9 +180,9 @@ fn draw_app(sketch: &mut Sketch, replay: &Replay, primary: Area) -> Option<Point
     replay.racks(sketch, rack, "app");
 
     // The detour leaves the rack on its left, so the name moves up.
-    let name_height = if on_detour.is_some() { -0.1 } else { 0.5 };
+    let name_height = if detour_point.is_some() { -0.1 } else { 0.5 };
     sketch.label(Text::name("App"), Place::left_of(rack.point(0.0, name_height)));
-    on_detour
+    detour_point
 }
 
 /// Draws the writes from the app across the continent, with what that costs. Returns the middle of
@@ -247,7 +248,7 @@ fn draw_database(
 fn draw_write_dots(sketch: &mut Sketch, east: Area, west: Area, writes: &Writes) -> Area {
     let total = writes.on_both + writes.only_east + writes.only_west;
     let writes_per_dot = total.div_ceil((ROWS * COLUMNS) as u64).max(FEWEST_WRITES_PER_DOT);
-    let dots_for = |writes: u64| (writes / writes_per_dot) as usize;
+    let dots_for = |write_count: u64| (write_count / writes_per_dot) as usize;
 
     // The writes on both come first, then those only in the east, then those only in the west.
     let shared_end = dots_for(writes.on_both);

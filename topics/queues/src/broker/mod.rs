@@ -156,8 +156,8 @@ impl Broker {
     }
 
     /// The workers of a queue. Workers are numbered across all queues in turn.
-    pub fn workers_of(&self, queue: usize) -> impl Iterator<Item = usize> {
-        (queue..self.unacked.len()).step_by(self.queues.len())
+    pub fn workers_of(&self, queue_index: usize) -> impl Iterator<Item = usize> {
+        (queue_index..self.unacked.len()).step_by(self.queues.len())
     }
 
     pub fn queue_of(&self, worker: usize) -> usize {
@@ -256,8 +256,8 @@ impl Broker {
     }
 
     /// A queue's own record of a message.
-    fn message(&mut self, queue: usize, request: &Request) -> &mut Message {
-        self.queues[queue].messages.entry(request.id as usize)
+    fn message(&mut self, queue_index: usize, request: &Request) -> &mut Message {
+        self.queues[queue_index].messages.entry(request.id as usize)
     }
 
     /// Whether a queue holds a full batch, or its first message has waited long enough for one.

@@ -220,8 +220,10 @@ impl Status {
     }
 }
 
-fn damaged_line_message(line: u32) -> String {
-    format!("Line {line}: this output is cut off or damaged; copy it again, without wrapped lines.")
+fn damaged_line_message(line_number: u32) -> String {
+    format!(
+        "Line {line_number}: this output is cut off or damaged; copy it again, without wrapped lines."
+    )
 }
 
 // What the rules ask about the cluster.

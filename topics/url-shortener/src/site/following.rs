@@ -67,9 +67,14 @@ pub struct Tab {
 
 impl Site {
     /// Opens a key in browser 1 (user A's) or 2 (user B's).
-    pub fn click(&mut self, browser: u32, key: Key, story: &mut Story<Site>) -> Result<(), String> {
-        let user = (browser as usize).checked_sub(1).filter(|user| *user < USERS.len());
-        let user = user.ok_or_else(|| no_such("browser", browser, USERS.len()))?;
+    pub fn click(
+        &mut self,
+        browser_number: u32,
+        key: Key,
+        story: &mut Story<Site>,
+    ) -> Result<(), String> {
+        let user = (browser_number as usize).checked_sub(1).filter(|user| *user < USERS.len());
+        let user = user.ok_or_else(|| no_such("browser", browser_number, USERS.len()))?;
         let name = USERS[user];
         if key == self.link.key {
             self.clicks += 1;

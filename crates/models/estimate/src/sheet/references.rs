@@ -70,14 +70,14 @@ fn replace_names(expr: &mut Expr, replacement: &mut dyn FnMut(&str, &Expr) -> Op
     }
 }
 
-fn remove_once(lines: &mut Vec<usize>, line: usize) {
-    if let Some(place) = lines.iter().position(|other| *other == line) {
+fn remove_once(lines: &mut Vec<usize>, line_index: usize) {
+    if let Some(place) = lines.iter().position(|other| *other == line_index) {
         lines.remove(place);
     }
 }
 
-fn reference_to(line: usize) -> Kind {
-    Kind::Name(line_numbers(&[line]))
+fn reference_to(line_index: usize) -> Kind {
+    Kind::Name(line_numbers(&[line_index]))
 }
 
 impl Sheet {

@@ -34,12 +34,12 @@ pub struct Task {
 pub struct Event(u32);
 
 impl Event {
-    fn invocation(task: u32) -> Event {
-        Event(task * 2)
+    fn invocation(task_index: u32) -> Event {
+        Event(task_index * 2)
     }
 
-    fn completion(task: u32) -> Event {
-        Event(task * 2 + 1)
+    fn completion(task_index: u32) -> Event {
+        Event(task_index * 2 + 1)
     }
 
     /// The index in `Problem::tasks`.

@@ -6,7 +6,7 @@ use super::{KEY_LIMIT, MOST_OPERATIONS};
 use crate::workload::{Operation, OwnOperations};
 use explainer::own_data::{Imported, judge};
 use explainer::words::count;
-use parsers::records::Operation as Kind;
+use parsers::records::Operation as LoggedOperation;
 
 const MAX_KEY_LENGTH: usize = 1_024;
 /// If at least this share of all keys are numbers, the others are taken for mistakes, such as a
@@ -16,7 +16,7 @@ const MIN_NUMERIC_SHARE: f64 = 0.8;
 /// The operations that have been parsed so far, with their keys as text.
 #[derive(Default)]
 pub struct Collected {
-    operations: Vec<(Kind, Box<str>)>,
+    operations: Vec<(LoggedOperation, Box<str>)>,
     /// Whether an operation came after the limit.
     pub has_more: bool,
     /// The first line of a list, if it was taken for the name of the keys.
@@ -58,7 +58,7 @@ fn is_rounded(key: &str) -> bool {
 }
 
 impl Collected {
-    pub fn add(&mut self, kind: Kind, key: &str) -> Result<(), String> {
+    pub fn add(&mut self, kind: LoggedOperation, key: &str) -> Result<(), String> {
         if key.is_empty() || key.len() > MAX_KEY_LENGTH {
             return Err("a key of 1 to 1,024 bytes was expected".into());
         } else if is_rounded(key) {
@@ -89,18 +89,19 @@ impl Collected {
             .iter()
             .zip(ranks)
             .map(|((kind, _), rank)| match kind {
-                Kind::Write => Operation::Put(rank),
-                Kind::Read => Operation::Get(rank),
-                Kind::Delete => Operation::Delete(rank),
+                LoggedOperation::Write => Operation::Put(rank),
+                LoggedOperation::Read => Operation::Get(rank),
+                LoggedOperation::Delete => Operation::Delete(rank),
             })
             .collect();
 
         let writes = Writes::of(&ranked, distinct);
         let summary = summarise(&ranked, distinct);
         let list = if keys == Keys::Small {
-            let with_original_key = |(operation, (_, key)): (&Operation, &(Kind, Box<str>))| {
-                operation.with_key(parse_number(key).map_or(0, |(whole, _)| whole as u64))
-            };
+            let with_original_key =
+                |(operation, (_, key)): (&Operation, &(LoggedOperation, Box<str>))| {
+                    operation.with_key(parse_number(key).map_or(0, |(whole, _)| whole as u64))
+                };
             ranked.iter().zip(&self.operations).map(with_original_key).collect()
         } else {
             ranked

@@ -103,10 +103,10 @@ impl Talk {
         }
     }
 
-    fn violate(&mut self, claim: Invariant, client: usize, fault: &str, text: &str) {
+    fn violate(&mut self, claim: Invariant, client_index: usize, fault: &str, text: &str) {
         self.journal
             .violations
-            .add_with(claim, self.now, || format!("{} {fault}.", self.clients[client].name));
-        self.record_about(client, Tone::Bad, fault, text);
+            .add_with(claim, self.now, || format!("{} {fault}.", self.clients[client_index].name));
+        self.record_about(client_index, Tone::Bad, fault, text);
     }
 }

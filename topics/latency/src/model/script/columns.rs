@@ -246,8 +246,8 @@ impl<'a> Table<'a> {
         }
     }
 
-    pub fn title(&self, column: usize) -> &str {
-        self.columns[column].title
+    pub fn title(&self, column_index: usize) -> &str {
+        self.columns[column_index].title
     }
 
     /// The title of the column of times, if neither it nor any of these rows gives a unit.
