@@ -1,7 +1,7 @@
 //! Runs a node's state machine in time: it carries out the effects in order, and waits for the
 //! disk.
 
-use crate::model::{Effect, Entry, Input, Machine, Message, Point, Setup, State};
+use crate::model::{Effect, Entry, Input, Machine, Message, Point, Setup, State, insert};
 use crate::settings::Settings;
 use crate::{Context, Rules, tracing};
 use cluster::{NodeId, NodeSet, Nodes};
@@ -65,8 +65,8 @@ impl Node {
 
     pub fn note_vote(&mut self, from: NodeId, message: Message) {
         match message {
-            Message::Yes => self.yes_votes |= 1 << from,
-            Message::No => self.no_votes |= 1 << from,
+            Message::Yes => insert(&mut self.yes_votes, from),
+            Message::No => insert(&mut self.no_votes, from),
             _ => {}
         }
     }

@@ -21,6 +21,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: &Moment<Service>) -> Note {
     let read_count = moment.cost().visited as usize;
 
     let drawn_count = queries.len().min(MOST_ROWS);
+    // With this many columns, a row is about `ROW_ASPECT` times as wide as high.
     let columns = (drawn_count as f32 * area.w / area.h / ROW_ASPECT).sqrt().max(1.0) as usize;
     let rows = drawn_count.div_ceil(columns).max(1);
     let grid = area.grid(columns, 1, sketch.space.small);
@@ -29,7 +30,8 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: &Moment<Service>) -> Note {
     for index in 0..drawn_count {
         let Some(query) = queries.get(index * MIXING_STRIDE % queries.len()) else { continue };
         let row = grid.cell(index / rows).row(index % rows, rows);
-        // Not every query may be drawn, so compare shares: index / drawn < read / queries.
+        // Not every query may be drawn, so compare shares:
+        // index / drawn_count < read_count / queries.
         let is_read = index * queries.len() < read_count * drawn_count;
         let colour = match (is_read, query.text.starts_with(&prefix)) {
             (false, _) => Token::Soft,

@@ -76,10 +76,10 @@ fn draw_message(sketch: &mut Sketch, world: &World, bytes: Area) {
     let is_changed = world.settings.stranger == Stranger::Changes;
     let at_server = exchange.accepted.as_ref().unwrap_or(&exchange.at_stranger);
     let legs = [
-        (phone, stranger, KEYS_AGREED..AT_STRANGER, &exchange.at_stranger),
-        (stranger, server, AT_STRANGER..AT_SERVER, at_server),
+        (phone, stranger, STRANGER, KEYS_AGREED..AT_STRANGER, &exchange.at_stranger),
+        (stranger, server, SERVER, AT_STRANGER..AT_SERVER, at_server),
     ];
-    for (from, to, time, content) in legs {
+    for (from, to, receiver, time, content) in legs {
         let start = from.top_middle().up(sketch.space.small);
         let end = to.bottom_middle().down(sketch.space.small);
         let (colour, words) =
@@ -102,7 +102,7 @@ fn draw_message(sketch: &mut Sketch, world: &World, bytes: Area) {
             continue;
         }
         draw_bytes(sketch, to, content, is_changed);
-        if is_changed && time.end == AT_STRANGER {
+        if is_changed && receiver == STRANGER {
             sketch.label(
                 Text::soft("changed").ink(Token::Red),
                 Place::below(to.column(CHANGED_BYTE, MESSAGE.len())),
@@ -115,7 +115,7 @@ fn draw_message(sketch: &mut Sketch, world: &World, bytes: Area) {
             let (_, beside_bytes) = bytes.in_row(to).split_left(width);
             let tag = beside_bytes.padded(sketch.space.tiny, 0.0);
             let (words, colour) =
-                if time.end == AT_SERVER { ("bad tag", Token::Red) } else { ("tag", Token::Green) };
+                if receiver == SERVER { ("bad tag", Token::Red) } else { ("tag", Token::Green) };
             let look = Look::Solid(colour);
             sketch.card(tag, CARD_CORNER * sketch.em, look);
             sketch.label(Text::name(words).or("bad").ink(look.text()), Place::inside(tag));

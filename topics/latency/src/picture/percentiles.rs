@@ -25,7 +25,9 @@ fn common_call_time(setup: &Setup) -> Option<&Distribution> {
 
 /// The step in which each call of a fan-out takes the first answer of its replicas.
 fn replica_leg(setup: &Setup) -> Option<&Leg> {
-    setup.legs.get(setup.legs.iter().position(|leg| leg.replicas.is_some())? + 1)
+    let fan_out_index = setup.legs.iter().position(|leg| leg.replicas.is_some())?;
+    // `replicas` is set on the fan-out. The step that asks them is nested in it, and comes next.
+    setup.legs.get(fan_out_index + 1)
 }
 
 /// The parts that get a row. A single part is the whole request, and gets none.

@@ -30,7 +30,10 @@ pub fn whole_seconds(time: Micros) -> String {
 
 /// Where the arrow from a provider to the phone begins.
 pub fn outlet(sketch: &Sketch, places: &Places, phone: Area) -> Point {
-    Area::from(phone.point(0.0, 0.28)).moved_into(places.provider.padded(0.0, sketch.em)).middle()
+    // Of all points in the provider, take the one nearest to where the arrow should end.
+    let on_phone = phone.point(0.0, 0.28);
+    let provider = places.provider.padded(0.0, sketch.em);
+    Area::from(on_phone).moved_into(provider).middle()
 }
 
 /// Draws the arrows from a provider to the phones, with a dot for each message on its way to A.
@@ -158,12 +161,12 @@ pub fn draw(sketch: &mut Sketch, world: &World, at: Micros, phone: Area) {
 /// Draws a banner with its icon beside the text, or above it on a narrow phone.
 fn draw_banner(sketch: &mut Sketch, area: Area, banner: Banner) {
     const WORDS_HEIGHT: Em = Em(3.1);
-    const ICON_BESIDE: Em = Em(11.0);
+    const MIN_WIDTH_WITH_ICON_BESIDE: Em = Em(11.0);
     const MAX_TITLE_SCALE: f32 = 1.4;
 
     sketch.card(area, CARD_CORNER * sketch.em, banner.look);
     let inner = area.inset(sketch.space.small);
-    let is_wide = area.w > ICON_BESIDE * sketch.em;
+    let is_wide = area.w > MIN_WIDTH_WITH_ICON_BESIDE * sketch.em;
     let (icon, words) = if is_wide {
         inner.split_left(inner.w / 3.0)
     } else {
@@ -211,11 +214,13 @@ fn draw_crowd(sketch: &mut Sketch, world: &World, area: Area) {
     };
     let lit = phones_for(reached);
     let doubled = phones_for(shown_duplicates(world));
+    // The last of the lit phones stand for the duplicates.
+    let first_doubled = lit.saturating_sub(doubled);
 
     let (room, caption) = area.split_bottom(LINE_HEIGHT * sketch.em);
     let grid = room.padded(0.0, THICK).grid(COLUMNS, ROWS, sketch.space.small);
     for (index, cell) in grid.cells().enumerate() {
-        let hue = if index + doubled < lit { Token::Blue } else { Token::Red };
+        let hue = if index < first_doubled { Token::Blue } else { Token::Red };
         let phone = cell.fitted(PHONE_ASPECT);
         sketch.rect(phone, CELL_CORNER * sketch.em, Style::line(WIRE, HAIRLINE));
         if index < lit {

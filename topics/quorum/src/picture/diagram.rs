@@ -6,7 +6,7 @@ use super::highlight::{self, shown_op};
 use super::looks::{self, REPAIR};
 use crate::observer::event_texts::kind_text;
 use crate::subjects;
-use crate::types::{MessageKind, NodeId, Op, Outcome, has, members};
+use crate::types::{MessageKind, NodeId, Op, Outcome, has, members, set_of};
 use crate::world::World;
 use draw::scene::{Scene, Token};
 use explainer::View;
@@ -58,7 +58,7 @@ fn draw(sketch: &mut Sketch, world: &World, at: Micros, op: &Op) {
     let name = world.naming.client(op.client);
 
     // The key's replicas, and any other node that was asked.
-    let nodes = world.replicas(op.key).iter().fold(op.asked, |set, node| set | 1 << node);
+    let nodes = op.asked | set_of(world.replicas(op.key));
     let lanes = 1 + nodes.count_ones() as usize;
 
     let line = || sketch.lines(1);

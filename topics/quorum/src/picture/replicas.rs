@@ -11,7 +11,7 @@ use crate::model::version::Stamp;
 use crate::naming::{Naming, TAG_LETTERS};
 use crate::settings::Action;
 use crate::subjects;
-use crate::types::{Hint, KeyId, Node, NodeId, OpKind, has};
+use crate::types::{Hint, KeyId, Node, NodeId, OpKind, has, only};
 use draw::scene::Token;
 use sim::MS;
 use sketch::sizes::{CARD_CORNER, ICON, LINE_HEIGHT, PILL_HEIGHT, THICK, THIN};
@@ -284,7 +284,7 @@ fn fault(shown: &Shown, id: NodeId, node: &Node) -> Option<Text> {
     let tag =
         |words: &str, shorter: &str| Some(Text::tag(words, Look::Tinted(Token::Red)).or(shorter));
     let broken_links = world.partition.links.iter().filter(|(_, to)| *to == id);
-    let cut_from = broken_links.fold(0, |set, (from, _)| set | 1 << from);
+    let cut_from = broken_links.fold(0, |set, (from, _)| set | only(*from));
     let has_lost_disk = || {
         node.wiped_at.is_some()
             && world.checker().purged(shown.key).is_empty()

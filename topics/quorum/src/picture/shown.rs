@@ -197,7 +197,7 @@ impl<'a> Shown<'a> {
     }
 
     pub fn node_name(&self, node: NodeId) -> String {
-        self.node_names(1 << node)
+        self.node_names(only(node))
     }
 
     pub fn node_names(&self, set: NodeSet) -> String {
@@ -293,10 +293,10 @@ impl<'a> Shown<'a> {
         let side = world.partition.side.unwrap_or(0);
         let needs_all = hides_a_side || world.setup.settings.sloppy_quorum;
         if self.has_part(Extra::Others) || (needs_all && !self.is_large()) {
-            set = (1 << world.nodes.len()) - 1;
+            set = world.all_nodes();
         } else if hides_a_side {
             let hidden = if set & side == 0 { side } else { !side };
-            set |= members(hidden).next().map_or(0, |id| 1 << id);
+            set |= members(hidden).next().map_or(NO_NODES, only);
         }
 
         let mut nodes = Vec::new();
@@ -320,21 +320,21 @@ impl<'a> Shown<'a> {
         if self.form == Form::Tree {
             for end in self.background().flat_map(|message| [message.from, message.to]) {
                 if let Endpoint::Node(id) = end {
-                    set |= 1 << id;
+                    insert(&mut set, id);
                 }
             }
             set
         } else if self.is_large() {
             self.write.iter().chain(&self.read).fold(set, |set, op| set | op.asked)
         } else {
-            world.setup.replicas.iter().flatten().fold(0, |set, id| set | 1 << id)
+            collect_set(world.setup.replicas.iter().flatten().copied())
         }
     }
 
     /// The nodes that have a fault or a hint, or that the user points at.
     fn notable_nodes(&self) -> NodeSet {
         let world = self.world;
-        let mut set = world.partition.links.iter().fold(0, |set, (a, b)| set | 1 << a | 1 << b);
+        let mut set = collect_set(world.partition.links.iter().flat_map(|(a, b)| [*a, *b]));
         for (node, id) in world.nodes.iter().zip(0..) {
             // If a whole data centre is down, drawing its replicas is enough.
             let is_implied =
@@ -345,7 +345,7 @@ impl<'a> Shown<'a> {
                 || node.wiped_at.is_some();
             let is_lit = [self.view.focus, self.view.follow].contains(&Some(subjects::node(id)));
             if has_fault || is_lit || !node.hints.is_empty() {
-                set |= 1 << id;
+                insert(&mut set, id);
             }
         }
         set

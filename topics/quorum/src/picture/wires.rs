@@ -269,7 +269,7 @@ fn draw_background<'a>(
             sketch
                 .label(Text::tag(name, Look::Tinted(REPAIR)).optional(), Place::at(route.at(0.5)));
         }
-        reached |= 1 << to;
+        types::insert(&mut reached, to);
         draw_trail(sketch, shown, message, route, Style::line(REPAIR, THICK));
     }
 }

@@ -2,7 +2,7 @@
 //! Paxos. An acceptor stores the votes in one log write once all are yes, so the instances always
 //! agree, and one ballot serves them all.
 
-use super::{Ballot, COORDINATOR, Entry, Input, Message, Outcome, Point, Turn, Votes};
+use super::{Ballot, COORDINATOR, Entry, Input, Message, Outcome, Point, Turn, Votes, insert};
 use cluster::{NodeId, NodeSet};
 
 /// The ballot that a node leads.
@@ -98,7 +98,7 @@ impl Acceptor {
             (Message::Accept(ballot, outcome), _) => self.accept(turn, from, ballot, outcome),
             (Message::Promise(ballot, accepted), Some(attempt)) if ballot == attempt.ballot => {
                 let had_majority = attempt.promised.count_ones() >= majority;
-                attempt.promised |= 1 << from;
+                insert(&mut attempt.promised, from);
                 attempt.latest_accepted = attempt.latest_accepted.max(accepted);
                 if !had_majority && attempt.promised.count_ones() == majority {
                     let outcome =
@@ -108,13 +108,13 @@ impl Acceptor {
                 }
             }
             (Message::Accepted(ballot, outcome), Some(attempt)) if ballot == attempt.ballot => {
-                attempt.accepted |= 1 << from;
+                insert(&mut attempt.accepted, from);
                 if attempt.accepted.count_ones() >= majority {
                     self.learn(turn, outcome);
                 }
             }
             (Message::Done, _) if self.done != all && self.votes.decision.is_some() => {
-                self.done |= 1 << from;
+                insert(&mut self.done, from);
                 if self.done == all {
                     turn.stop_timer();
                 }

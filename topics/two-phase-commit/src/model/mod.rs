@@ -56,7 +56,7 @@ impl Setup {
     }
 
     pub fn all_participants(&self) -> NodeSet {
-        self.participants().fold(0, |set, id| set | 1 << id)
+        self.participants().fold(0, |set, id| set | only(id))
     }
 
     pub fn nodes(&self) -> NodeId {
@@ -142,8 +142,13 @@ pub enum Effect {
     Pass(Point),
 }
 
-fn insert(set: &mut NodeSet, id: NodeId) {
-    *set |= 1 << id;
+/// The set whose only member is this node.
+fn only(id: NodeId) -> NodeSet {
+    1 << id
+}
+
+pub(crate) fn insert(set: &mut NodeSet, id: NodeId) {
+    *set |= only(id);
 }
 
 /// One node's view of the cluster while it handles an input, and the effects so far.
@@ -206,7 +211,7 @@ impl Turn<'_> {
     fn broadcast(&mut self, message: Message, after_first: Point) {
         self.send(FIRST_PARTICIPANT, message);
         self.crash_point(after_first);
-        self.send_to_all_except(1 << FIRST_PARTICIPANT, message);
+        self.send_to_all_except(only(FIRST_PARTICIPANT), message);
     }
 
     fn send_prepare_to_all(&mut self) {

@@ -1,7 +1,7 @@
 //! The client that coordinates a Percolator transaction. It has no log: the row with the primary
 //! lock holds the outcome.
 
-use super::{FIRST_PARTICIPANT as PRIMARY, Input, Message, Outcome, Point, Turn, Votes};
+use super::{FIRST_PARTICIPANT as PRIMARY, Input, Message, Outcome, Point, Turn, Votes, only};
 
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Client {
@@ -25,11 +25,12 @@ impl Client {
                 turn.start_timer();
             }
             Input::Message(from, Message::Yes) if self.votes.decision.is_none() => {
-                if self.votes.count_yes(from, turn.setup.all_participants()) {
+                let has_all_locks = self.votes.count_yes(from, turn.setup.all_participants());
+                if has_all_locks {
                     turn.crash_point(Point::Voted);
                     self.end_primary(turn, Outcome::Commit);
                 } else if from == PRIMARY {
-                    turn.send_to_all_except(1 << PRIMARY, Message::Prepare);
+                    turn.send_to_all_except(only(PRIMARY), Message::Prepare);
                     turn.crash_point(Point::Asked);
                     turn.start_timer();
                 }
@@ -41,17 +42,19 @@ impl Client {
                 self.is_running = false;
                 turn.stop_timer();
                 turn.crash_point(Point::Decided);
-                turn.send_to_all_except(1 << PRIMARY, Message::Decision(outcome));
+                turn.send_to_all_except(only(PRIMARY), Message::Decision(outcome));
                 turn.crash_point(Point::Told);
             }
             _ => {}
         }
     }
 
-    /// Asks the primary to commit or roll back. A repeated request stays the same.
+    /// Asks the primary to commit or roll back.
     fn end_primary(&mut self, turn: &mut Turn, outcome: Outcome) {
         self.votes.decide(outcome, turn.setup.all_participants());
-        turn.send(PRIMARY, Message::Decision(self.votes.decision.unwrap_or(Outcome::Abort)));
+        // Only the first decision counts, so a timeout after a commit repeats the commit.
+        let first_decision = self.votes.decision.unwrap_or(Outcome::Abort);
+        turn.send(PRIMARY, Message::Decision(first_decision));
         turn.start_timer();
     }
 }

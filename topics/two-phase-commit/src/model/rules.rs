@@ -1,7 +1,7 @@
 //! The transitions that make a commit atomic. The protocols take them when messages arrive or
 //! timers fire, and `search` takes them in every possible order.
 
-use super::Entry;
+use super::{Entry, insert};
 use cluster::{NodeId, NodeSet};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -75,11 +75,11 @@ pub struct Votes {
 }
 
 impl Votes {
-    /// Returns whether this vote was the last one missing.
+    /// Records a yes. Returns whether this vote was the last one missing.
     pub fn count_yes(&mut self, from: NodeId, all: NodeSet) -> bool {
         let was_complete = self.yes == all;
         if self.decision.is_none() {
-            self.yes |= 1 << from;
+            insert(&mut self.yes, from);
         }
         !was_complete && self.yes == all
     }

@@ -2,7 +2,7 @@
 //! Lamport's specification TwoPhase, a message that was sent may arrive at any later time, often or
 //! never.
 
-use super::{Outcome, State, Votes};
+use super::{Outcome, State, Votes, insert};
 use cluster::{NodeId, NodeSet, has};
 use std::collections::BTreeSet;
 
@@ -16,6 +16,7 @@ pub struct Situation {
 
 impl Situation {
     fn successors(&self) -> Vec<Situation> {
+        // Here the participants are numbered from 0, so their set is the lowest bits.
         let all = (1 << self.participants.len()) - 1;
         let mut successors = Vec::new();
         let mut add = |change: &dyn Fn(&mut Situation)| {
@@ -36,7 +37,7 @@ impl Situation {
                 add(&|next| {
                     next.participants[usize::from(id)] = changed;
                     if changed == State::Prepared {
-                        next.sent_yes |= 1 << id;
+                        insert(&mut next.sent_yes, id);
                     }
                 });
             }

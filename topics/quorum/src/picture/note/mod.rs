@@ -14,7 +14,7 @@ use super::{Extra, highlight, merkle};
 use crate::holding::HOLD;
 use crate::naming::sentence;
 use crate::settings::Action;
-use crate::types::{Message, MessageKind, NodeSet, Op, OpKind, Outcome, Phase, members};
+use crate::types::{Message, MessageKind, NodeSet, Op, OpKind, Outcome, Phase, members, only};
 use draw::scene::Token;
 use explainer::words::{count, milliseconds, number};
 use operations::{
@@ -242,7 +242,7 @@ fn of_wait(shown: &Shown, op: &Op) -> Note {
 
     let has_coordinator =
         matches!(op.phase, Phase::Gathering | Phase::Comparing | Phase::Repairing);
-    let silent = if has_coordinator { op.waiting | op.repairing } else { 1 << op.coordinator };
+    let silent = if has_coordinator { op.waiting | op.repairing } else { only(op.coordinator) };
     let who = match silent.count_ones() {
         ..=MOST_NAMED_NODES => shown.node_names(silent),
         many => count(many, "node"),

@@ -10,7 +10,9 @@ use crate::model::version;
 use crate::observer::event_texts::verb_ending;
 use crate::picture::Extra;
 use crate::picture::shown::Shown;
-use crate::types::{Message, MessageKind, NodeSet, Op, OpKind, Outcome, Phase, members, set_of};
+use crate::types::{
+    Message, MessageKind, NodeSet, Op, OpKind, Outcome, Phase, members, only, set_of,
+};
 use explainer::words::{capitalised, count, milliseconds, number};
 
 /// The note about the latest operation.
@@ -266,7 +268,7 @@ fn of_lost_disk(shown: &Shown) -> Option<Note> {
     );
     Some(
         Note::new(format!("The disk of {} was lost,", shown.node_name(node)), rest)
-            .about(1 << node),
+            .about(only(node)),
     )
 }
 
@@ -326,7 +328,7 @@ pub(super) fn replicas_behind(shown: &Shown) -> Option<(String, NodeSet)> {
         .replicas(shown.key)
         .iter()
         .filter(|node| world.is_up(**node) && lacks(**node) && !is_coming(**node));
-    let behind: NodeSet = behind.fold(0, |set, node| set | 1 << node);
+    let behind: NodeSet = behind.fold(0, |set, node| set | only(*node));
     let text = format!(
         "{} lack{} {}",
         shown.node_names(behind),
@@ -368,7 +370,7 @@ fn of_repair(shown: &Shown, op: &Op) -> Option<Note> {
                 format!("{} had missed {carried}.", shown.node_name(node)),
                 format!("{by} brings it there."),
             )
-            .about(1 << node),
+            .about(only(node)),
         );
     }
     if shown.read.is_some() {
@@ -377,5 +379,5 @@ fn of_repair(shown: &Shown, op: &Op) -> Option<Note> {
     let (hint, holder) =
         shown.world.nodes.iter().zip(0..).find_map(|(node, id)| Some((node.hints.first()?, id)))?;
     let rest = format!("until it can reach {}.", shown.node_name(hint.owner));
-    Some(Note::new(format!("{} keeps a hint", shown.node_name(holder)), rest).about(1 << holder))
+    Some(Note::new(format!("{} keeps a hint", shown.node_name(holder)), rest).about(only(holder)))
 }
