@@ -44,7 +44,7 @@ mod request {
 }
 
 /// A request that is kept until the worker is ready for messages, and the canvases that are
-/// transfer over with it.
+/// transferred with it.
 type WaitingRequest = (JsValue, Array);
 
 /// The page's side of a worker. Dropping it ends the worker.

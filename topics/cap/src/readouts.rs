@@ -40,8 +40,16 @@ impl Readouts for Rules {
                 "requests got no answer",
             ),
             Readout::count("broken", broken, "guarantees are broken"),
-            Readout::ms("write-latency", mean_latency(world, true), "for a write, on average"),
-            Readout::ms("read-latency", mean_latency(world, false), "for a read, on average"),
+            Readout::ms(
+                "write-latency",
+                mean_latency(world, Call::is_write),
+                "for a write, on average",
+            ),
+            Readout::ms(
+                "read-latency",
+                mean_latency(world, |call| !call.is_write()),
+                "for a read, on average",
+            ),
             Readout::count("answered", answered, "requests were answered"),
             Readout::ms(
                 "last-latency",
@@ -88,8 +96,8 @@ pub fn cost(world: &World, design: Design, via: NodeId, operation: Operation) ->
     latency.filter(|latency| world.is_up(via) && *latency < world.settings.timeout.micros().max(1))
 }
 
-fn mean_latency(world: &World, of_writes: bool) -> Option<Micros> {
-    let calls = world.record.calls.iter().filter(|call| call.is_write() == of_writes);
+fn mean_latency(world: &World, is_counted: fn(&Call) -> bool) -> Option<Micros> {
+    let calls = world.record.calls.iter().filter(|call| is_counted(call));
     let (sum, count) = calls
         .filter_map(Call::latency)
         .fold((0, 0), |(sum, count), latency| (sum + latency, count + 1));

@@ -54,7 +54,8 @@ pub fn known_numbers(numbers: NumberSet) -> Vec<KnownNumber> {
         let mut sketch = Sketch::new(&view);
         let centre = sketch.stage().middle();
         let lens = Lens { centre, radius: ICON_PX / 2.0 - THIN, site, user: User::Amsterdam };
-        lens.draw(&mut sketch, Motion::Unknown, false);
+        let is_current = false;
+        lens.draw(&mut sketch, Motion::Unknown, is_current);
         Some(KnownNumber { name, value: value_of(line, numbers)?, line, icon: sketch.finish() })
     };
     let buttons = if numbers == NumberSet::Today { TODAY_BUTTONS } else { CLASSIC_BUTTONS };

@@ -99,7 +99,8 @@ impl Pool {
     pub fn forward_waiting(&mut self, system: &mut System, balancer_id: usize, server: usize) {
         while let Some(request) = self.balancers[balancer_id].take_waiting(server) {
             self.record_decision(system.now, &request, server, Reason::Policy, None);
-            self.forward(system, request, server, true);
+            let is_new_connection = true;
+            self.forward(system, request, server, is_new_connection);
         }
     }
 

@@ -155,7 +155,8 @@ impl Store {
         }
 
         for entry in &lowest {
-            self.write(entry.key, true);
+            let is_delete = true;
+            self.write(entry.key, is_delete);
             if self.lsm.is_memtable_full() {
                 self.flush(&mut None);
             }
@@ -224,7 +225,8 @@ impl Store {
 
         let kept = self.need_value(key)?;
         self.replica = Some(Replica { kept, is_repaired: false });
-        let step = slow(Touch::Written, Detail::Write(self.write(key, true)))
+        let is_delete = true;
+        let step = slow(Touch::Written, Detail::Write(self.write(key, is_delete)))
             .about(REPLICA)
             .in_tone(Tone::Warn);
         let head = format!("Key {key} is deleted while replica B is down.");

@@ -1,6 +1,6 @@
 //! How readers find this explainer on the front page.
 
-use explainer::listing::{Category, Listing, Thumbnail};
+use explainer::listing::{Category, Listing, Thumbnail, WHOLE};
 
 pub const LISTING: Listing = Listing {
     category: Category::Designs,
@@ -8,7 +8,7 @@ pub const LISTING: Listing = Listing {
     thumbnail: Thumbnail {
         run: "fanout=mixed&do=0s:post(celebrity);1s:post(author);2s:read&t=3.3",
         parts: &["copies"],
-        edges: [0, 0, 100, 100],
+        edges: WHOLE,
     },
     terms: "news feed, newsfeed, design Twitter, design Instagram, Facebook feed, Mastodon, home \
             timeline, activity feed, fan-out, fanout on write, fanout on read, push model, pull \

@@ -164,7 +164,8 @@ impl Simulation for Calls {
         if has_succeeded {
             if system.is_awaited(&request) {
                 self.record_end(system, &request, outcome, None);
-                self.report_to_breaker(system, &request, false);
+                let has_failed = false;
+                self.report_to_breaker(system, &request, has_failed);
             }
             return system.answer(request, outcome);
         }
@@ -182,7 +183,8 @@ impl Simulation for Calls {
         request: &Request,
         outcome: Outcome,
     ) -> Option<Micros> {
-        let was_admitted = self.report_to_breaker(system, request, true);
+        let has_failed = true;
+        let was_admitted = self.report_to_breaker(system, request, has_failed);
         let wait =
             if was_admitted { self.next_wait(system, request, request.retries) } else { None };
         self.record_end(system, request, outcome, wait);

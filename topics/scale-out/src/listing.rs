@@ -1,6 +1,6 @@
 //! How readers find this explainer on the front page.
 
-use explainer::listing::{Category, Listing, Thumbnail};
+use explainer::listing::{Category, Listing, Thumbnail, WHOLE};
 
 pub const LISTING: Listing = Listing {
     category: Category::Planning,
@@ -8,7 +8,7 @@ pub const LISTING: Listing = Listing {
     thumbnail: Thumbnail {
         run: "users=2000000&t=2",
         parts: &["files", "jobs", "sessions"],
-        edges: [0, 0, 100, 100],
+        edges: WHOLE,
     },
     terms: "scalability, scale from zero to millions of users, system design, web app \
             architecture, outgrow a single server, viral growth, what breaks first, scale up or \

@@ -1,6 +1,6 @@
 //! How readers find this explainer on the front page.
 
-use explainer::listing::{Category, Component, Listing, Thumbnail};
+use explainer::listing::{Category, Component, Listing, Thumbnail, WHOLE};
 
 pub const LISTING: Listing = Listing {
     category: Category::Transactions,
@@ -8,7 +8,7 @@ pub const LISTING: Listing = Listing {
     thumbnail: Thumbnail {
         run: "crash=told-one&spread=constant&t=380ms",
         parts: &[],
-        edges: [0, 0, 100, 100],
+        edges: WHOLE,
     },
     terms: "two-phase commit, 2PC, 3PC, distributed transaction, XA, JTA, prepared transaction, \
             in-doubt transaction, transaction manager, Paxos commit, Percolator, TiDB, TiKV",

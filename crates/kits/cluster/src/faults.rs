@@ -166,7 +166,8 @@ impl<P: Protocol> World<P> {
         }
         let text = "It still has what it had stored on its disk, and has missed everything since.";
         self.log_node_event(Tone::Plain, id, "restarts", text);
-        self.bring_up(id, true);
+        let with_disk = true;
+        self.bring_up(id, with_disk);
         Ok(())
     }
 
@@ -175,7 +176,8 @@ impl<P: Protocol> World<P> {
         self.take_down(id);
         let text = "It answers again, but has forgotten everything, even its promises.";
         self.log_node_event(Tone::Bad, id, "restarts with an empty disk", text);
-        self.bring_up(id, false);
+        let with_disk = false;
+        self.bring_up(id, with_disk);
         Ok(())
     }
 

@@ -10,6 +10,9 @@ use super::reading::Reading;
 use super::units::Unit;
 use quantity::Dimension;
 
+/// A sheet numbers its literals across all lines. A single expression has no lines before it.
+const FIRST_LITERAL: usize = 0;
+
 /// A value that an expression may use by its name, which may have several words and any case.
 #[derive(Clone, Copy, Debug)]
 pub struct Variable<'a> {
@@ -116,8 +119,10 @@ pub fn calculate(function: &str, terms: &[Term]) -> Result<(f64, Dimension), Fau
         "" => arguments.pop().ok_or_else(|| fault("there is nothing to calculate"))?,
         _ => Expr::call(function, arguments, 0..0)?,
     };
-    let outcome =
-        compile(&mut Parsed { expr, shown_in: None }, "", &Variables::default(), 0).outcome?;
+    // The caller has parsed the terms, so there is no text for an error to quote.
+    let source_text = "";
+    let mut parsed = Parsed { expr, shown_in: None };
+    let outcome = compile(&mut parsed, source_text, &Variables::default(), FIRST_LITERAL).outcome?;
     Ok((outcome.value, outcome.dim.dimension()))
 }
 
@@ -152,7 +157,7 @@ impl Variables {
             let why = "an operator such as × or + is missing before these brackets".into();
             return Err(Fault { from: text.len() - remark.len() - 1, to: text.len(), why });
         }
-        let outcome = compile(&mut parsed, text, self, 0).outcome?;
+        let outcome = compile(&mut parsed, text, self, FIRST_LITERAL).outcome?;
         Ok((parsed, outcome))
     }
 }

@@ -15,6 +15,7 @@ const PAN_STEP_PX: f32 = 80.0;
 const ZOOM_PER_PX: f32 = 0.01;
 const MOST_WHEEL_PX: f32 = 20.0;
 
+/// A point as (x, y).
 type Point = (f32, f32);
 
 fn camera(page: PageContext) -> Camera {

@@ -28,8 +28,22 @@ const MAX_ASIDE_WIDTH: Em = Em(16.0);
 /// The width of the column beside the mechanism, as a share of the picture.
 const ASIDE_SHARE: f32 = 0.26;
 
-/// A sentence, and what it points at.
-type Note = (Text, Option<Point>);
+/// The sentence that explains the picture.
+struct Note {
+    text: Text,
+    /// Where a line from the sentence ends. Without a target there is no line.
+    target: Option<Point>,
+}
+
+impl Note {
+    fn plain(text: Text) -> Note {
+        Note { text, target: None }
+    }
+
+    fn pointing_at(target: Point, text: Text) -> Note {
+        Note { text, target: Some(target) }
+    }
+}
 
 /// How much of the trie a step shows.
 #[derive(Clone, Copy, PartialEq)]
@@ -84,20 +98,22 @@ impl Drawing for Service {
 
         let note = match &service.stage {
             Stage::Trie if zoom == Zoom::Whole => whole_trie::draw(&mut sketch, area, moment),
-            Stage::Trie => trie::draw(&mut sketch, area, moment, zoom == Zoom::CloseUp),
+            Stage::Trie => trie::draw(&mut sketch, area, moment, zoom),
             Stage::Table => table::draw(&mut sketch, area, moment),
             Stage::Log(log) => {
                 let days = Track::share(4.0).at_least(days::LEAST_HEIGHT * sketch.em);
                 let [trie, days] = area.rows(sketch.space.tiny, [Track::share(7.0), days]);
-                trie::draw(&mut sketch, trie, moment, false);
-                (days::draw(&mut sketch, days, log), None)
+                trie::draw(&mut sketch, trie, moment, Zoom::Usual);
+                Note::plain(days::draw(&mut sketch, days, log))
             }
-            Stage::Shards(sharding) => (shards::draw(&mut sketch, area, moment, sharding), None),
+            Stage::Shards(sharding) => {
+                Note::plain(shards::draw(&mut sketch, area, moment, sharding))
+            }
             Stage::Network(network) => requests::draw(&mut sketch, area, service, network),
         };
-        match note {
-            (text, Some(target)) => sketch.note(band, text, target),
-            (text, None) => sketch.label(text, Place::left_in(band)),
+        match note.target {
+            Some(target) => sketch.note(band, note.text, target),
+            None => sketch.label(note.text, Place::left_in(band)),
         }
         sketch.finish()
     }

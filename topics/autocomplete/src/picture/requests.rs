@@ -27,7 +27,7 @@ fn micros(ms: u32) -> Micros {
     Micros::from(ms) * MS
 }
 
-pub fn draw(sketch: &mut Sketch, area: Area, service: &Service, network: &Network) -> Note {
+pub(super) fn draw(sketch: &mut Sketch, area: Area, service: &Service, network: &Network) -> Note {
     let em = sketch.em;
     let browser = Text::name("Browser");
     let [names, time] = area.columns(0.0, [Track::fixed(sketch.width_of(&browser)), Track::rest()]);
@@ -67,7 +67,7 @@ fn note(service: &Service, network: &Network, scale: TimeScale, em: f32) -> Note
         network.client.requests.iter().filter(has_arrived).max_by_key(|request| request.returns);
     let last = match latest.filter(follows_last_key) {
         Some(last) if service.to_type.is_empty() => last,
-        _ => return (Text::note("Requests go down, responses come up."), None),
+        _ => return Note::plain(Text::note("Requests go down, responses come up.")),
     };
 
     let text = short_quote(&last.text);
@@ -82,7 +82,7 @@ fn note(service: &Service, network: &Network, scale: TimeScale, em: f32) -> Note
         }
     };
     let target = Point::new(scale.x(micros(last.returns)), scale.plot.y - above);
-    (Text::note(&sentence), Some(target))
+    Note::pointing_at(target, Text::note(&sentence))
 }
 
 /// Each key, and the debounce timer that runs from it until the next key.

@@ -15,7 +15,7 @@ const MOST_ROWS: usize = 2_000;
 /// `MOST_QUERIES`, so stepping by it reaches each query once.
 const MIXING_STRIDE: usize = 10_613;
 
-pub fn draw(sketch: &mut Sketch, area: Area, moment: &Moment<Service>) -> Note {
+pub(super) fn draw(sketch: &mut Sketch, area: Area, moment: &Moment<Service>) -> Note {
     let queries = moment.after.trie.queries();
     let prefix = moment.after.prefix();
     let read_count = moment.cost().visited as usize;
@@ -65,9 +65,10 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: &Moment<Service>) -> Note {
     }
 
     if moment.after.suggestions.is_none() {
-        return (Text::note("Which queries begin with your text?"), None);
+        return Note::plain(Text::note("Which queries begin with your text?"));
     }
     let rows_read = count(read_count, "row");
     let matching = number(queries.iter().filter(|query| query.text.starts_with(&prefix)).count());
-    (Text::note(&format!("All {rows_read} are read, and {matching} match.")), bottom_match)
+    let text = Text::note(&format!("All {rows_read} are read, and {matching} match."));
+    Note { text, target: bottom_match }
 }

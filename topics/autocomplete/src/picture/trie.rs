@@ -7,7 +7,7 @@
 
 use super::search_box::label_ends;
 use super::trie_layout::{Placed, chosen_queries, place};
-use super::{LIST, Note, SEARCHED, SUGGESTED, TREND, WALKED, short_quote};
+use super::{LIST, Note, SEARCHED, SUGGESTED, TREND, WALKED, Zoom, short_quote};
 use crate::model::ROOT;
 use crate::service::{Service, Stage};
 use crate::subjects;
@@ -121,7 +121,8 @@ impl Lattice {
     }
 }
 
-pub fn draw(sketch: &mut Sketch, body: Area, moment: &Moment<Service>, is_close: bool) -> Note {
+pub(super) fn draw(sketch: &mut Sketch, body: Area, moment: &Moment<Service>, zoom: Zoom) -> Note {
+    let is_close = zoom == Zoom::CloseUp;
     let service = moment.after;
     let visits = Visits::of(moment);
     let most_rows = if is_close { CLOSE_UP_ROWS } else { MOST_ROWS };
@@ -165,7 +166,10 @@ fn pointing_note(service: &Service, lattice: &Lattice, placed: &[Placed], visits
         let is_fork =
             |node: &&Placed| node.id != ROOT && service.trie.children(node.id).count() > 1;
         if let Some(fork) = shown.clone().find(is_fork) {
-            return (note_on_fork(service, fork.id), Some(lattice.area(fork).top_middle()));
+            return Note::pointing_at(
+                lattice.area(fork).top_middle(),
+                note_on_fork(service, fork.id),
+            );
         }
     }
 
@@ -173,14 +177,14 @@ fn pointing_note(service: &Service, lattice: &Lattice, placed: &[Placed], visits
         [(id, _)] if service.suggestions.is_some() => shown.find(|node| node.id == id),
         _ => None,
     };
-    let Some(node) = only_match else { return (note(service, visits), None) };
+    let Some(node) = only_match else { return Note::plain(note(service, visits)) };
     let label = service.trie.label(node.id);
     let text = if label.chars().count() > 1 {
         Text::note(&format!("One node holds all of {}.", short_quote(label)))
     } else {
         note(service, visits)
     };
-    (text, Some(lattice.end(node).up(lattice.radius)))
+    Note::pointing_at(lattice.end(node).up(lattice.radius), text)
 }
 
 fn note_on_fork(service: &Service, node: u32) -> Text {

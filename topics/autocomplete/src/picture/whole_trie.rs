@@ -21,7 +21,7 @@ const OPENING_TURNS: f32 = 0.42;
 const NODE_RADIUS: Em = Em(0.95);
 const DOT_RADIUS: Em = Em(0.16);
 
-pub fn draw(sketch: &mut Sketch, area: Area, moment: &Moment<Service>) -> Note {
+pub(super) fn draw(sketch: &mut Sketch, area: Area, moment: &Moment<Service>) -> Note {
     let service = moment.after;
     let trie = &moment.after.trie;
     let visits = Visits::of(moment);
@@ -70,7 +70,9 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: &Moment<Service>) -> Note {
     );
 
     // Highlight the node that the walk has reached.
-    let Some(node) = reached else { return (Text::note("Every lookup starts at the root."), None) };
+    let Some(node) = reached else {
+        return Note::plain(Text::note("Every lookup starts at the root."));
+    };
     let disc = Area::of_disc(at(node), radius);
     let look = Look::Solid(WALKED);
     sketch.line(at(ROOT), at(node), Style::line(WALKED, THICK));
@@ -79,7 +81,10 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: &Moment<Service>) -> Note {
     let prefix = short_quote(trie.prefix(node));
     if !trie.design.has_lists {
         let nodes = count(visits.searched.len(), "node");
-        return (Text::note(&format!("It searches {nodes} below {prefix}.")), Some(rim(4)));
+        return Note::pointing_at(
+            rim(4),
+            Text::note(&format!("It searches {nodes} below {prefix}.")),
+        );
     }
 
     let card = Area::around(at(node).moved(2.5 * radius, radius), 2.6 * radius, 3.4 * radius);
@@ -93,7 +98,10 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: &Moment<Service>) -> Note {
         Text::tag(&format!("top {}", trie.list(node).len()), Look::Solid(SUGGESTED)),
         Place::right_of(card),
     );
-    (Text::note(&format!("{prefix} has its list, so none of this is read.")), Some(rim(4)))
+    Note::pointing_at(
+        rim(4),
+        Text::note(&format!("{prefix} has its list, so none of this is read.")),
+    )
 }
 
 /// Draws the paths of an evenly spaced sample of the queries. `at` gives a node's position.

@@ -48,7 +48,9 @@ impl Shop {
             self.orders.index_scan(&query)
         };
         let is_out_of_reach = matches!(by_index, Err(Unusable::NoPrefix | Unusable::NoRanges));
-        let out_of_reach = if is_out_of_reach { answer(&scan, false) } else { Vec::new() };
+        let scan_is_covered = false;
+        let out_of_reach =
+            if is_out_of_reach { answer(&scan, scan_is_covered) } else { Vec::new() };
 
         // Choose the plan. `why_scan` is the reason for a full scan, if that is chosen.
         let mut rival = Tally { label: "a full scan", pages: scan_cost };

@@ -154,7 +154,8 @@ impl<T: PartialEq> Cache<T> {
         // If the response is of no use to those that have waited, they all go upstream: none waits
         // a second time.
         let resume = |(ticket, request): (T, Request)| {
-            (ticket.clone(), self.decide(ticket, request, now, false))
+            let may_wait = false;
+            (ticket.clone(), self.decide(ticket, request, now, may_wait))
         };
         Completion {
             response: (!is_background).then(|| response.unless_known_to(&request)),

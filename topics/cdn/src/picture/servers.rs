@@ -77,7 +77,8 @@ fn draw_origin(sketch: &mut Sketch, Stage { world, layout, .. }: &Stage) {
         let last_answered = world.trips.iter().rfind(|trip| trip.outcome.is_some());
         let audience = last_answered.map_or(0, |trip| trip.visit.wanted.audience);
         let content = Content { file: 1, version: world.version, audience };
-        draw_file(sketch, beside, &world.settings, content, true);
+        let is_fresh = true;
+        draw_file(sketch, beside, &world.settings, content, is_fresh);
     }
     sketch.label(
         Text::name("Origin").small().then(Text::soft("Frankfurt").optional()),

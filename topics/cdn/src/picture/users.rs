@@ -77,7 +77,8 @@ fn draw_person(sketch: &mut Sketch, stage: &Stage, area: Area, user: u32) {
     sketch.label(Text::name(site::user_name(user)).small().ink(colour), Place::at(letter.middle()));
     sketch.person(figure.middle(), 0.9 * figure.h.min(answer.w), colour);
     if let Some(outcome) = outcome {
-        draw_answer(sketch, stage, answer, outcome, true);
+        let is_fresh = true;
+        draw_answer(sketch, stage, answer, outcome, is_fresh);
     }
 }
 

@@ -71,7 +71,8 @@ fn draw_message(sketch: &mut Sketch, world: &World, bytes: Area) {
     let width = bytes.w * MESSAGE.len() as f32 / cells as f32;
     let [server, stranger, phone] =
         [0, 1, 2].map(|row| bytes.row(row, 3).flattened_to(bytes.h / 6.5).left_part(width));
-    draw_bytes(sketch, phone, MESSAGE, false);
+    let is_changed_at_phone = false;
+    draw_bytes(sketch, phone, MESSAGE, is_changed_at_phone);
 
     let is_changed = world.settings.stranger == Stranger::Changes;
     let at_server = exchange.accepted.as_ref().unwrap_or(&exchange.at_stranger);

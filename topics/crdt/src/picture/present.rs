@@ -24,7 +24,8 @@ pub fn draw(sketch: &mut Sketch, world: &World, at: Micros, stage: Area, note_ro
     let columns = bodies.grid(sites.len(), 1, sketch.space.large);
     let frames: Vec<_> = sites.iter().copied().zip(columns.cells()).collect();
     for &(site, frame) in &frames {
-        let caption = phones::caption(world, at, site, false);
+        let has_merged = false;
+        let caption = phones::caption(world, at, site, has_merged);
         phones::draw_head(
             sketch,
             world,
@@ -54,7 +55,8 @@ fn draw_phone(sketch: &mut Sketch, world: &World, site: Author, frame: Area, not
     let title =
         Track::rest().at_least(LINE_HEIGHT * sketch.em).at_most(MAX_HEAD_HEIGHT * sketch.em);
     let [title, room] = screen.rows(sketch.space.tiny, [title, Track::share(4.0)]);
-    sketch.label(slips::title(world, site, false).shrinking(), Place::inside(title));
+    let is_shared = false;
+    sketch.label(slips::title(world, site, is_shared).shrinking(), Place::inside(title));
 
     let held = entries(world, world.replica(site));
     let words = world.note.as_ref().filter(|(noted, _)| *noted == site).map(|(_, words)| words);

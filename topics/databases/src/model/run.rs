@@ -118,7 +118,8 @@ impl<'a> Run<'a> {
     pub fn cell(&mut self, collection: Collection, record: u32, cell: u32) -> Option<Value> {
         let place = Place { collection, record, cell };
         let value = self.store.value(place)?;
-        self.touch(place, false);
+        let is_write = false;
+        self.touch(place, is_write);
         Some(value)
     }
 
@@ -207,7 +208,8 @@ impl<'a> Run<'a> {
             Some(old) => *old = value,
             None => cells.push(value),
         }
-        self.touch(Place { collection, record, cell }, true);
+        let is_write = true;
+        self.touch(Place { collection, record, cell }, is_write);
     }
 
     /// Overwrites the cell of a record that has the field of `value`.

@@ -23,6 +23,7 @@ const MAX_DETAIL_HEIGHT: Em = Em(2.0);
 /// The share of its cell that a sign fills.
 const SIGN_SHARE: f32 = 0.84;
 
+/// A value, and where it is stored.
 pub type Cell = (Place, Value);
 
 #[derive(Clone, Copy, PartialEq)]

@@ -151,7 +151,8 @@ impl Picture<'_> {
         let is_crowded = sketch.size == Size::Phone && (self.has_store || copy.is_some());
         self.draw_file(sketch, file, &state.file, &state.store, !is_crowded);
         if let Some(copy) = copy {
-            self.draw_file(sketch, beside, copy, &state.store, false);
+            let spelt_out = false;
+            self.draw_file(sketch, beside, copy, &state.store, spelt_out);
         }
 
         for slot in 0..CHUNKS {
@@ -259,7 +260,14 @@ impl Picture<'_> {
                 ),
             };
             sketch.rect(sheet, THICK, Style::filled(Token::Card).outlined(outline, MEDIUM));
-            self.draw_file(sketch, sheet.inset(space.small), &row.hashes, &service.store, false);
+            let spelt_out = false;
+            self.draw_file(
+                sketch,
+                sheet.inset(space.small),
+                &row.hashes,
+                &service.store,
+                spelt_out,
+            );
             remark = remark.or(words.map(|words| (words, sheet.bottom_middle())));
         }
         remark

@@ -175,7 +175,8 @@ pub fn draw_curve(sketch: &mut Sketch, world: &World, area: Area) {
         0.0,
         [sketch.lines(1), Track::fixed(sketch.em / 2.0), Track::rest(), sketch.lines(1)],
     );
-    let timeline = Timeline::new(world, plot_in(sketch, world, body, true));
+    let has_labels = true;
+    let timeline = Timeline::new(world, plot_in(sketch, world, body, has_labels));
 
     // Both counts are those of the last entry at or before the moment, and 0 before the first.
     let knowing = |at: Micros| {

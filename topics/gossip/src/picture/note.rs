@@ -30,6 +30,7 @@ pub enum Target {
     Point(Point),
 }
 
+/// The sentence, and what its line points at.
 type Note = (String, Target);
 
 /// `phi_now` is the end of the line of phi, if that is drawn.

@@ -111,7 +111,8 @@ impl Wave {
                 Some(parent) => free[parent].take(height),
                 None => {
                     total += height;
-                    FreeRows::new(total - height, height, true)
+                    let next_child_goes_above = true;
+                    FreeRows::new(total - height, height, next_child_goes_above)
                 }
             };
             free.push(rows);

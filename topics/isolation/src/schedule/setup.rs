@@ -101,7 +101,8 @@ impl Setup {
             if values.iter().any(Expression::has_variable) {
                 return Err("only a session has variables; write a number".into());
             }
-            let record = self.numbering.record(schema, values, true);
+            let skips_given = true;
+            let record = self.numbering.record(schema, values, skips_given);
             let record = record
                 .map_err(|_| "a value does not fit its column’s type or constraints; change it")?;
             let key_of = |(_, cells): &Record| cells.get(schema.key?).cloned();

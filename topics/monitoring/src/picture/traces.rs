@@ -168,8 +168,9 @@ impl Picture<'_> {
     pub(super) fn draw_sampling(&mut self, body: Area, timed: &Timed) {
         self.selectable(body, SubjectKind::Requests);
         let [dropped, kept] = body.columns(self.sketch.space.large, [Track::rest(), Track::rest()]);
-        self.draw_bin(kept, timed, true);
-        self.draw_bin(dropped, timed, false);
+        for (bin, is_kept) in [(kept, true), (dropped, false)] {
+            self.draw_bin(bin, timed, is_kept);
+        }
     }
 
     /// The kept or the dropped traces, piled up with the slow ones at the bottom.

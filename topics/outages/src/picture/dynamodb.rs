@@ -11,6 +11,7 @@ use explainer::words::seconds;
 use sketch::sizes::{CELL_CORNER, MEDIUM};
 use sketch::{Area, Look, Path, Place, Sketch, Style, Text};
 
+// Each area is [left, top, right, bottom], in per cent.
 const STORAGE: Edges = [0, 9, 44, 22];
 const QUEUE: Edges = [14, 36, 82, 68];
 const METADATA: Edges = [85, 36, 98, 68];

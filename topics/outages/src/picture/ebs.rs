@@ -38,6 +38,7 @@ const ZONE_B: Zone = Zone {
     crowd: [66, 7, 98, 16],
     disks: [64, 70, 100, 89],
 };
+// Each area is [left, top, right, bottom], in per cent.
 const POOL: Edges = [0, 24, 100, 61];
 const NOTE: Edges = [0, 93, 100, 100];
 /// The room between the zones, through which the note's line can pass.

@@ -15,6 +15,7 @@ use sim::SECOND;
 use sketch::sizes::{HAIRLINE, MEDIUM, THICK};
 use sketch::{Area, Em, Look, Path, Place, Point, Size, Sketch, Style, Text, faded};
 
+// Each area is [left, top, right, bottom], in per cent.
 const MAP: Edges = [0, 0, 100, 90];
 const WEST: Edges = [0, 15, 35, 73];
 const EAST: Edges = [65, 15, 100, 73];

@@ -11,6 +11,7 @@ use sim::SECOND;
 use sketch::sizes::{BADGE_RADIUS, CARD_CORNER, CELL_CORNER, PILL_HEIGHT, THICK};
 use sketch::{Area, Look, Path, Place, Sketch, Style, Text};
 
+// Each area is [left, top, right, bottom], in per cent.
 const AUDIENCE: Edges = [0, 0, 100, 23];
 const VIEWERS: Edges = [2, 3, 98, 18];
 const WEST: Edges = [0, 44, 48, 87];

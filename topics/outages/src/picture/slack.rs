@@ -12,6 +12,7 @@ use sim::SECOND;
 use sketch::sizes::{CARD_CORNER, CELL_CORNER, HAIRLINE, ICON, MEDIUM, THICK, THIN};
 use sketch::{Area, Em, Look, Path, Place, Point, Sketch, Style, Text, faded, tint};
 
+// Each area is [left, top, right, bottom], in per cent.
 const USERS: Edges = [0, 0, 26, 8];
 const WEB: Edges = [35, 0, 42, 8];
 const CACHE: Edges = [15, 14, 70, 46];

@@ -13,6 +13,7 @@ use sketch::{
     Area, Em, FAULT_SHADE, Look, Path, Place, Point, Size, Sketch, Style, Text, Track, faded,
 };
 
+// Each area is [left, top, right, bottom], in per cent.
 const CARD: Edges = [0, 8, 22, 30];
 const BILLING: Edges = [45, 8, 57, 30];
 const BALANCES: Edges = [80, 8, 99, 30];

@@ -48,7 +48,8 @@ impl Lock {
             self.servers.iter_mut().map(|server| server.run(&command(client)) == Ok(OK)).collect();
         self.is_working[client] = true;
         if votes.iter().filter(|agreed| **agreed).count() < self.majority() {
-            self.release(client, true);
+            let checks_owner = true;
+            self.release(client, checks_owner);
         }
         votes
     }

@@ -14,6 +14,7 @@ use flow::{Health, RecentAction, Request};
 use sim::{MS, SECOND};
 use sketch::{Point, Text};
 
+/// The sentence, and the point at which its line ends.
 type Note = (Text, Point);
 
 /// The shorter wording fits into one line on a phone.

@@ -176,7 +176,8 @@ impl Picture<'_> {
     /// A full copy of the first data centre, in small.
     fn draw_second_site(&mut self, area: Area) {
         let space = self.sketch.space;
-        self.draw_site_ground(area, false);
+        let is_down = false;
+        self.draw_site_ground(area, is_down);
         self.mark_subject(Component::SecondSite, area);
         let tracks = [
             Track::share(3.0).at_most(MAX_SITE_NAME_WIDTH * self.em),

@@ -65,7 +65,8 @@ pub fn draw_ranking(sketch: &mut Sketch, engine: &Engine, search: &Search, hits:
     let best = best(hits, places);
     for (index, hit) in best.iter().enumerate() {
         let page = page_at(sketch, pages, index, places);
-        draw_page(sketch, page, engine, search, hit.document, false);
+        let has_score = false;
+        draw_page(sketch, page, engine, search, hit.document, has_score);
         draw_tower(
             sketch,
             page.in_row(towers).padded(page.w / 6.0, 0.0),

@@ -120,7 +120,8 @@ fn draw_matches(
                 &Path::at(band.bottom_middle()).sweep_upright_to(page.top_middle()),
                 Style::line(MATCH, MEDIUM),
             );
-            draw_page(sketch, page, engine, search, hit.document, false);
+            let has_score = false;
+            draw_page(sketch, page, engine, search, hit.document, has_score);
         }
     }
 
@@ -128,7 +129,15 @@ fn draw_matches(
         return board;
     }
     if let Some(document) = missed {
-        draw_page(sketch, page_at(sketch, pages, found, places), engine, search, document, false);
+        let has_score = false;
+        draw_page(
+            sketch,
+            page_at(sketch, pages, found, places),
+            engine,
+            search,
+            document,
+            has_score,
+        );
     }
 
     if hits.is_empty() {

@@ -50,7 +50,8 @@ pub fn rewritten(directives: &[Directive], path: &str) -> Rewritten {
         if index >= MOST_REWRITES {
             return Rewritten::Unknown;
         }
-        let Some(regex) = compile(first, false) else { return Rewritten::Unknown };
+        let ignores_case = false;
+        let Some(regex) = compile(first, ignores_case) else { return Rewritten::Unknown };
         let Some(new) = expand(&regex, changed.as_deref().unwrap_or(path), second) else {
             continue;
         };

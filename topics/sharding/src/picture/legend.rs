@@ -44,7 +44,8 @@ impl Picture<'_> {
             [(Mark::Lost, "lost"), (Mark::Doubled, "duplicate"), (Mark::Ringed, ringed)]
         {
             if lists_marks && self.marks.contains(&mark) {
-                keys.push(row_key(mark, words, false));
+                let is_pale = false;
+                keys.push(row_key(mark, words, is_pale));
             }
         }
 
@@ -58,7 +59,8 @@ impl Picture<'_> {
                 Request::Write(_) | Request::Rename(_) => "written",
                 _ => "found",
             };
-            keys.push(row_key(Mark::Found, words, false));
+            let is_pale = false;
+            keys.push(row_key(Mark::Found, words, is_pale));
         }
 
         if self.shows_products || is_federated {

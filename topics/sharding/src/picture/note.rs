@@ -19,6 +19,7 @@ enum Target {
     Machine(MachineId),
 }
 
+/// The sentence, and what its line points at.
 type Note = (String, Target);
 
 impl Picture<'_> {

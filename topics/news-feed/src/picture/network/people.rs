@@ -47,7 +47,8 @@ impl NetworkPicture<'_> {
     pub(super) fn draw_ends(&mut self) {
         for person in 0..PEOPLE {
             if self.end(person).is_some() {
-                self.draw_person(person, true);
+                let is_in_answer = true;
+                self.draw_person(person, is_in_answer);
             }
         }
     }

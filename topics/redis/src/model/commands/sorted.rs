@@ -72,7 +72,8 @@ pub fn run(server: &mut Server, name: &str, arguments: &[Bytes]) -> Outcome {
                 let mut nodes = Selection::ALL.of(set, order);
                 nodes.truncate(count);
                 nodes.retain(|node| set.remove(&node.member));
-                members_reply(&nodes, true)
+                let has_scores = true;
+                members_reply(&nodes, has_scores)
             })
         }
         _ => Err(Failure::Arity),

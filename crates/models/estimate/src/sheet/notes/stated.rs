@@ -129,7 +129,7 @@ impl<'a> Stated<'a> {
             if let ([(Base::Time, -1)], Some(before)) = (stated.unit.dim.parts(), all.last())
                 && let [(Base::Time, -1), (Base::Thing(thing), 1)] = before.unit.dim.parts()
             {
-                stated.join(noun(thing), false);
+                stated.multiply_by(noun(thing));
             }
             let is_list_mark = lead.is_empty() && words.starts_with(&["."]);
             if stated.value().is_normal() && !is_list_mark {
@@ -148,7 +148,15 @@ impl<'a> Stated<'a> {
         self.unit.dim.exponent(base) > 0
     }
 
-    /// Multiplies or divides by a unit, unless that is in the denominator already.
+    fn multiply_by(&mut self, unit: Unit) {
+        self.join(unit, false);
+    }
+
+    fn divide_by(&mut self, unit: Unit) {
+        self.join(unit, true);
+    }
+
+    /// Multiplies or divides by `unit`, unless `unit` is in the denominator already.
     fn join(&mut self, unit: Unit, divides: bool) {
         let is_repeated = unit.dim.parts().iter().any(|(base, _)| self.unit.dim.exponent(base) < 0);
         if !is_repeated {
@@ -172,19 +180,19 @@ impl<'a> Stated<'a> {
                     return;
                 };
                 if let Some(unit) = denominator(word, count, next) {
-                    self.join(unit, true);
+                    self.divide_by(unit);
                     *words = &words[1..];
                 }
             } else if let Some(period) = shorthand::period(word) {
                 // `daily active users` are not a rate.
                 if !rest.first().is_some_and(|next| is_among(next, "active users")) {
-                    self.join(period, true);
+                    self.divide_by(period);
                 }
             } else if !has_numerator && !is_among(word, "times replicas copies") {
                 if let Some(unit) = shorthand::unit(word) {
-                    self.join(unit, false);
+                    self.multiply_by(unit);
                 } else if singular(word) != *word || is_among(word, "dau") {
-                    self.join(noun(word), false);
+                    self.multiply_by(noun(word));
                 }
             }
         }
@@ -210,7 +218,7 @@ impl<'a> Stated<'a> {
             _ => clause.windows(2).find(|pair| is_among(pair[1], "size")).map(|pair| &pair[0]),
         };
         if let Some(owner) = owner.filter(|owner| !is_among(owner, "total")) {
-            self.join(shorthand::unit(owner).unwrap_or_else(|| noun(owner)), true);
+            self.divide_by(shorthand::unit(owner).unwrap_or_else(|| noun(owner)));
         }
     }
 
