@@ -18,7 +18,7 @@ pub struct OfferedChart {
     pub control: Option<Control>,
 }
 
-/// The charts of the open question. Those of other questions would not fit the run.
+/// The charts of the open question. The charts of other questions would not fit the run.
 pub fn offered_charts(state: &PageState) -> Vec<OfferedChart> {
     let Some(question) = state.question() else { return Vec::new() };
     let offer = |setting: &Setting| {

@@ -21,7 +21,7 @@ pub fn topic(slug: &str) -> Result<&'static Entry> {
     })
 }
 
-/// A link opens without its invalid parts, but that is not the run that was asked for.
+/// A link opens without its invalid parts, but then it does not show the run that was asked for.
 pub fn ensure_valid(complaints: &[Complaint]) -> Result<()> {
     super::fail_with(
         complaints

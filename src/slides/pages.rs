@@ -1,6 +1,6 @@
 //! Spreads a text that is too long for one slide over several pages.
 //!
-//! The measure is that of the exported files, whose estimate of a font errs on the wide side. So
+//! Text is measured as for the exported files, whose estimate of a font errs on the wide side. So
 //! the editor, the projector and the files agree on where a page ends, on every computer.
 
 use super::Kind;

@@ -246,7 +246,7 @@ impl Store {
         self.edited.iter().any(|id| *id != Id::PROGRESS)
     }
 
-    /// Whether this tab has changed a lecture or homework since that was last saved to a file.
+    /// Whether this tab has changed a lecture or homework since it was last saved to a file.
     pub fn has_edits_for_a_file(&self) -> bool {
         let ids = self.edited.iter().filter(|id| matches!(id.kind, Kind::Lecture | Kind::Homework));
         ids.filter_map(|id| self.get(*id)).any(|item| !item.is_in_file)

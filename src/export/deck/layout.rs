@@ -217,7 +217,8 @@ impl<'a> QuestionStrip<'a> {
         })
     }
 
-    /// Puts the options to the right of the question. `None` if that leaves it too little room.
+    /// Puts the options to the right of the question. `None` if the question would have too little
+    /// room.
     fn on_one_line(slide: &'a Slide, scale: f32) -> Option<QuestionStrip<'a>> {
         let widths = option_widths(slide, scale);
         let prompt = Area {

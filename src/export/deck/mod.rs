@@ -29,8 +29,8 @@ use link::Link;
 use page::{LIVE_LINK, Layout, NUMBER, Page, Picture, QUESTION, Role, SUBTITLE, TextBox};
 use text::{Paragraph, Span};
 
-/// A chart is drawn at this size and then enlarged, so that its labels are as large as those of a
-/// picture.
+/// A chart is drawn at this size and then enlarged, so that its labels are as large as a picture's
+/// labels.
 const CHART_SIZE: (f32, f32) = (730.0, 320.0);
 
 pub struct Deck<'a> {

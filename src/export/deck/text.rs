@@ -185,7 +185,7 @@ impl Paragraph {
         self.lines(room, size, face) as f32 * LINE_HEIGHT * size
     }
 
-    /// An estimate that errs upwards, because the fonts are those of the computer that shows the
+    /// An estimate that errs upwards, because the fonts come from the computer that shows the
     /// slide.
     fn lines(&self, room: f32, size: f32, face: Face) -> usize {
         let room = (room - self.indents as f32 * LIST_INDENT * size).max(size);

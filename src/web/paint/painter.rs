@@ -125,7 +125,7 @@ impl Painter {
         previous != Some(format)
     }
 
-    /// Paints the base layer if that is needed, and returns whether it was.
+    /// Paints the base layer if needed, and returns whether it was painted.
     fn paint_base(&mut self, scene: &Scene, dpr: f64, repaint_all: bool) -> bool {
         // Most scenes have an empty base layer with the revision 0, which means “unknown”. Such
         // layers are compared by content, because painting one would repaint the whole picture.

@@ -35,7 +35,7 @@ pub enum Tab {
 pub struct Layout {
     pub dialog: State<Option<Dialog>>,
     pub tab: State<Tab>,
-    /// The size of the picture’s text in pixels, where that does not follow from the window.
+    /// The size of the picture’s text in pixels, where the size does not follow from the window.
     pub text: State<f32>,
     /// The zoom and position of a picture that the user can pan, such as a drawing board.
     pub camera: State<Option<Camera>>,
@@ -62,8 +62,8 @@ impl Layout {
     }
 }
 
-/// A topic with a form opens on that. A calculator opens on its text, unless that is collapsed or a
-/// prepared question is open. Everything else opens on its settings.
+/// A topic with a form opens on the form. A calculator opens on its text, unless the text is
+/// collapsed or a prepared question is open. Everything else opens on its settings.
 fn first_tab(opened: &OpenedLink) -> Tab {
     let run = opened.runs.first();
     if !run.form_label().is_empty() {

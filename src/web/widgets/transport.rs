@@ -392,8 +392,8 @@ fn PlaySign(action: Memo<PlayAction>, label: &'static str) -> impl IntoView {
     }
 }
 
-/// Makes a prerendered button play, pause, or play a step again. With a `label`, it has that beside
-/// its sign.
+/// Makes a prerendered button play, pause, or play a step again. A `label` is shown beside the
+/// sign.
 pub fn bind_play_button(button: &Bound, page: PageContext, label: &'static str) {
     let action = play_action(page);
     button

@@ -61,7 +61,7 @@ fn merge_answers(base: Option<&str>, mine: &str, theirs: &str) -> Option<Merged>
     })
 }
 
-/// The replies that `preferred` has changed, and for all other questions those of `other`.
+/// The replies that `preferred` has changed, and for all other questions the replies of `other`.
 fn replies_of_both(base: &HandIn, preferred: &HandIn, other: &HandIn) -> Vec<Reply> {
     let choose = |(index, (preferred, other)): (usize, (&Reply, &Reply))| {
         let before = base.replies.get(index).and_then(|reply| reply.answer);

@@ -134,7 +134,8 @@ pub fn sentence(world: &World, call: &Call) -> String {
     }
 }
 
-/// How a follower has decided on the latest request, if that is a read with a bound on staleness.
+/// How a follower has decided on the latest request, if the request is a read with a bound on
+/// staleness.
 pub fn staleness_decision(world: &World) -> Option<String> {
     let request = world.record.calls.last()?.request;
     let Operation::ReadWithin(bound) = request.operation else { return None };

@@ -210,7 +210,7 @@ fn ask_time(world: &World, machine: Machine) -> Option<Action> {
     Some(Action::Ntp(number(machine), asked as u32, served as u32, answered as u32))
 }
 
-/// Moves a mark by a few milliseconds, or past its neighbour if that is in the way.
+/// Moves a mark by a few milliseconds, or past its neighbour if the neighbour is in the way.
 fn nudge(world: &World, mark: &Mark, direction: Ms) -> Option<Action> {
     let mut plan = world.plan.clone();
     let distances = [NUDGE, NUDGE / 2, 2 * NUDGE, 3 * NUDGE, 4 * NUDGE, 1];

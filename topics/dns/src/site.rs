@@ -1,4 +1,4 @@
-//! The names and zones of a run: the example's, or those of the reader's `dig` output.
+//! The names and zones of a run: the example's, or the ones in the reader's `dig` output.
 
 use crate::model::{Data, Name, Record, Zone, Zones};
 

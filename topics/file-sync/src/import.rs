@@ -171,7 +171,7 @@ fn about_one(file: &[u8]) -> Imported {
 fn about_both(old: &File, new: &File) -> Imported {
     let chunk = chunk_size(new.bytes.len());
     let outcomes = compare(chunk, &old.bytes, &new.bytes);
-    // The first outcome is that of sending the whole file.
+    // The first outcome is for sending the whole file.
     let costs: Vec<String> = outcomes
         .iter()
         .skip(1)

@@ -67,7 +67,8 @@ fn trouble_in_mariadb(schedule: &Schedule) -> Option<&'static str> {
     anomaly.or(run.beats.iter().find_map(Beat::failure).map(words::failure))
 }
 
-/// Why a run in which no anomaly was found still gets no verdict, if that is so.
+/// Why a run in which no anomaly was found still gets no verdict. `None` if nothing prevents a
+/// verdict.
 fn why_unjudged(schedule: &Schedule, run: &Run) -> Option<String> {
     if let Some(((line, _), others)) = schedule.faults.split_first() {
         return Some(match others.len() {

@@ -128,7 +128,7 @@ pub fn with_step_changed(setup: &Setup, leg: &Leg, change: Change) -> Result<Str
     Ok(lines.join("\n"))
 }
 
-/// The time of one run, if that is always the same and above zero.
+/// The time of one run, if it never varies and is above zero.
 fn fixed_ns(leg: &Leg) -> Option<f64> {
     match leg.time {
         Some(Distribution::Fixed(ns)) if ns > 0.0 => Some(ns),

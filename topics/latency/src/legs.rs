@@ -37,7 +37,7 @@ pub struct Leg {
     /// How often it runs, in series or in parallel.
     pub count: u32,
     pub concurrency: Concurrency,
-    /// The time of one run, unless that is a sum of several times.
+    /// The time of one run, unless a run takes the sum of several times.
     pub time: Option<Distribution>,
     /// Whether its count can be rewritten: it has no lines under it, and needs no other line.
     pub is_countable: bool,

@@ -1,5 +1,5 @@
 //! What each threshold would cost on the graph of a run. Posts of accounts up to the threshold of
-//! followers are copied, which takes time. Those of larger accounts are merged, which adds lists to
+//! followers are copied, which takes time. Posts of larger accounts are merged, which adds lists to
 //! reads.
 
 use crate::model::Graph;

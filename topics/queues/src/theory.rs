@@ -34,7 +34,7 @@ impl Broker {
             .fold(0.0, |sum, station| sum + rate(station.slow))
     }
 
-    /// How many messages arrive in a second, if that does not change over time.
+    /// How many messages arrive in a second, if the rate does not change over time.
     pub fn constant_rate(&self) -> Option<f64> {
         match self.settings.pattern {
             Pattern::Poisson | Pattern::Steady => Some(self.settings.rate as f64),

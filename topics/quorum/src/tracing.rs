@@ -1,7 +1,7 @@
 //! Reports the nodes' variables to the chapter “The algorithm” (see `sim::trace`).
 //!
 //! A node takes one turn for each message or timer that it handles, as a coordinator or as a
-//! replica. The variables of a coordinator are those of the operation that it handled last.
+//! replica. The variables of a coordinator belong to the operation that it handled last.
 
 use crate::model::entry::Entry;
 use crate::picture::replicas::stamp_text;

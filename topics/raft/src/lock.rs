@@ -39,7 +39,7 @@ pub struct Lock {
     pub stored: Option<Request>,
     /// The last write of each client.
     pub writes: [Option<StorageWrite>; 2],
-    /// How many writes have replaced that of a later holder.
+    /// How many writes have replaced a later holder's write.
     pub stale_writes: usize,
 }
 
@@ -75,7 +75,7 @@ pub enum WriteOutcome {
     Taken,
     /// The storage has seen a higher token, and checks tokens.
     Refused,
-    /// The write replaces that of a later holder of the lock.
+    /// The write replaces the write of a later holder of the lock.
     Overwrites,
 }
 

@@ -102,7 +102,7 @@ impl Phase {
 }
 
 impl Recent {
-    /// The latest highlight and its age, unless that is more than `HIGHLIGHT_DURATION`.
+    /// The latest highlight and its age, unless the age is more than `HIGHLIGHT_DURATION`.
     pub fn highlight(&self, now: Micros) -> Option<(Highlight, Micros)> {
         let (at, highlight) = self.highlight?;
         let age = now.saturating_sub(at);

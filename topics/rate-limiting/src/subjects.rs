@@ -8,7 +8,7 @@ use explainer::settings::Choice;
 use flow::{Place, SubjectInfo, Subjects, System};
 
 explainer::subject_kinds! {
-    /// The first three are those of `flow`, and the others are groups of marks.
+    /// The first three come from `flow`, and the others are groups of marks.
     enum SubjectKind {
         Server = "server",
         Gate = "gate",

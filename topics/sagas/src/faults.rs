@@ -176,7 +176,7 @@ fn event_sourcing(settings: &Settings) -> Plan {
 }
 
 /// Describes a move of a run that the search has found. Most moves use their entry in the event
-/// log. Orders do not: their entry omits what is special about them, or is that of a waiting fault.
+/// log. Orders do not: their entry omits what is special about them, or describes a waiting fault.
 fn sentence(step: &Move, events: &[Event]) -> String {
     let orders = [
         (Action::Order, "A customer places an order."),

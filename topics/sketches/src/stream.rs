@@ -69,7 +69,7 @@ pub struct Stream {
     ids: Vec<u32>,
     /// The response time of each arrival in ms. Empty if there are none, or none are needed.
     times: Vec<u16>,
-    /// The positions of all arrivals, grouped by item. Those of the item `id` begin at
+    /// The positions of all arrivals, grouped by item. The positions of the item `id` begin at
     /// `starts[id]`.
     positions: Vec<u32>,
     starts: Vec<u32>,

@@ -63,8 +63,8 @@ impl Truth {
             .map(|(item, _)| &**item)
     }
 
-    /// The distinct items with their counts, in the order in which they first came; those of the
-    /// reader last.
+    /// The distinct items with their counts, in the order in which they first came; the reader's
+    /// items come last.
     pub fn items(&self) -> impl Iterator<Item = (Cow<'_, str>, u32)> {
         let all = self.stream.distinct(self.fed).chain(self.typed().map(Cow::Borrowed));
         all.filter_map(|item| {

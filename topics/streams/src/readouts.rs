@@ -1,5 +1,5 @@
 //! The numbers beside the picture, the chart, and the checks, which compare the stream job's counts
-//! of video views with those of a batch job that sees all views at once.
+//! of video views with the counts of a batch job that sees all views at once.
 
 use crate::model::dataflow::Dataflow;
 use crate::model::windows::Fate;

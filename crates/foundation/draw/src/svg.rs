@@ -102,7 +102,7 @@ impl Writer {
     }
 
     /// Writes the `<svg>` tag, the title and the background. The first size is in pixels, and the
-    /// second is that of the `viewBox`.
+    /// second is the size of the `viewBox`.
     fn begin(
         &mut self,
         (width, height): (f32, f32),

@@ -1,7 +1,7 @@
 //! A serde format that encodes action enums in URLs: `add`, `crash(3)`, `weight(2,200)`,
 //! `lookup(user:8812)`.
 //!
-//! An action is written like a call of a function. The name is that of the enum's variant, and the
+//! An action is written like a call of a function. It has the name of the enum's variant, and the
 //! arguments are its fields, which may be `u32`s or strings.
 
 mod reader;

@@ -1,5 +1,5 @@
 //! The built-in exercises. Like lessons, they are not compiled in: the page fetches one file with
-//! those of all topics.
+//! the exercises of all topics.
 
 use crate::{Exercise, Origin, markdown};
 use explainer::lesson::{FileError, library, slug_of};

@@ -54,7 +54,7 @@ impl Run {
     }
 
     /// Builds the run as a lesson's step. `lines` pairs each of the exercise's keys with the name
-    /// of the step's property that it sets. The first pair is that of the link.
+    /// of the step's property that it sets. The first pair is for the link.
     fn of_lines(
         exercise: &Exercise,
         lines: &[(Key, &str)],

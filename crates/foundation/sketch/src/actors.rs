@@ -158,7 +158,7 @@ impl Sketch {
         self.path(&Path::in_area(square, &outline).close(), Style::filled(colour));
     }
 
-    /// A cell of a log, with its text if that fits. `None` is a slot that has no entry yet.
+    /// A cell of a log, with its text if the text fits. `None` is a slot that has no entry yet.
     pub fn log_cell(&mut self, area: Area, entry: Option<Entry>) {
         let radius = area.w.min(area.h) * 0.16;
         let Some(Entry { head, content, look }) = entry else {
@@ -181,7 +181,7 @@ impl Sketch {
         }
     }
 
-    /// Marks a component that is down with a small cross at `edge`. If that is too close to the
+    /// Marks a component that is down with a small cross at `edge`. If `edge` is too close to the
     /// name in the `middle`, the cross moves further out.
     fn crash_badge(&mut self, middle: Point, edge: Point, look: Look) {
         const CLEAR_OF_NAME: Em = Em(1.4);

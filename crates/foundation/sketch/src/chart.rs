@@ -18,7 +18,7 @@ const LINE_LABELS_WIDTH: Em = Em(8.0);
 const LANE_TITLE_WIDTH: Em = Em(9.6);
 const LANE_TITLE_WIDTH_ON_PHONE: Em = Em(6.0);
 const LANE_LABELS_WIDTH: Em = Em(6.6);
-/// From the middle of a line's label to that of the next.
+/// From the middle of a line's label to the middle of the next label.
 const LABEL_SPACING: Em = Em(1.05);
 
 pub struct TimeChart<'a> {

@@ -76,7 +76,7 @@ impl Sketch {
         self.label(text.small().ink(ink), Place::inside(area.padded(2.5, 0.0)));
     }
 
-    /// A message that is stored or waits, with its number if that fits.
+    /// A message that is stored or waits, with its number if the number fits.
     pub fn envelope(&mut self, area: Area, look: Look, number: &str) {
         self.card(area, area.h * 0.14, look);
         let flap_ink = match look {

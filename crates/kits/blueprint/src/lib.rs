@@ -65,8 +65,8 @@ pub struct Plan {
 }
 
 impl Plan {
-    /// The second picture, with those of the three parts that the view asks for, as far as they
-    /// have room. `parts` is the explainer's `PARTS`.
+    /// The second picture, with each of the three parts that the view asks for and that has room.
+    /// `parts` is the explainer's `PARTS`.
     pub fn scene(&self, at: Micros, view: &View, parts: &[Part]) -> Option<Scene> {
         let shown: Vec<_> = [REQUIREMENTS, ESTIMATE, MAP]
             .into_iter()

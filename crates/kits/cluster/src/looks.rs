@@ -53,7 +53,7 @@ impl Label {
         Label { number: number.into(), ..self }
     }
 
-    /// The number that `of` has set, such as that of the entry which the message carries.
+    /// The number that `of` has set, such as the number of the entry which the message carries.
     pub fn number(&self) -> u32 {
         self.number
     }

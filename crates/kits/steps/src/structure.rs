@@ -116,7 +116,7 @@ pub trait Readouts: Simulation {
     fn key_results(moment: &Moment<Self>) -> Vec<KeyResult> {
         explainer::summary::ranked(Self::RANKING, &Self::readouts(moment))
     }
-    /// Those of `CHECKS` that apply to this state. The others are not listed.
+    /// The claims in `CHECKS` that apply to this state. The others are not listed.
     fn checks(&self) -> &'static [Claim] {
         Self::CHECKS
     }

@@ -26,8 +26,8 @@ pub struct Variable<'a> {
 pub struct Evaluation {
     /// In bytes and seconds; 0.2 for `20%`. A range counts as its middle.
     pub value: f64,
-    /// The value if comma and point are swapped, as in `1.700` and `1,700`, if that is valid and
-    /// different.
+    /// The value if comma and point are swapped, as in `1.700` and `1,700`, if the text is then
+    /// still valid and has another value.
     pub alternative: Option<f64>,
     /// The physical dimension, such as bytes per second.
     pub dimension: Dimension,
@@ -80,15 +80,16 @@ pub fn evaluate_with(text: &str, variables: &[Variable]) -> Result<Evaluation, F
 
 /// A value that the caller has parsed.
 pub struct Term<'a> {
-    /// The sign before it: `+`, `−`, `×`, `÷` or `^`. Anything else begins an argument.
+    /// The sign before the term: `+`, `−`, `×`, `÷` or `^`. With any other text, such as none or a
+    /// comma, the term begins a new argument of the function.
     pub operator: &'a str,
     pub amount: f64,
     pub dimension: Dimension,
     pub is_percent: bool,
 }
 
-/// Evaluates a sum, a product with powers, or the arguments of `function` if that is not empty. It
-/// needs no parser, which keeps the download small.
+/// Evaluates the terms as a sum or a product with powers. If `function` is not empty, the terms are
+/// its arguments, and it is called with them. It needs no parser, which keeps the download small.
 pub fn calculate(function: &str, terms: &[Term]) -> Result<(f64, Dimension), Fault> {
     let fault = |why: &str| Fault { from: 0, to: 0, why: why.into() };
     if function.is_empty() && terms.len() > MAX_OPERATORS + 1 {
@@ -149,8 +150,8 @@ struct Variables {
 impl Variables {
     fn evaluate(&self, text: &str, reading: Reading) -> Result<(Parsed, Outcome), Fault> {
         let mut parsed = parse(text, 0..text.len(), &self.names, reading)?;
-        // The parser skips a remark in brackets. A sheet warns if that has a number, but a single
-        // expression has no warnings, so this is an error.
+        // The parser skips a remark in brackets. A sheet warns about a remark with a number. A
+        // single expression has no warnings, so here such a remark is an error.
         let after_expr = text.get(parsed.expr.to..).unwrap_or_default();
         let remark = after_expr.split_once('(').map_or("", |(_, remark)| remark);
         if remark.contains(|letter: char| letter.is_ascii_digit()) {

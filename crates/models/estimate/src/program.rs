@@ -38,8 +38,8 @@ pub fn tier_adjustment(amount: f64, from: u64, change: u64) -> f64 {
     if amount > from { f64::from_bits(change) * (1.0 - from / amount) } else { 0.0 }
 }
 
-/// Runs the instructions of one line. `lines` gives the values of other lines, and `literals` those
-/// of numbers and ranges.
+/// Runs the instructions of one line. `lines` gives the values of other lines, and `literals` the
+/// values of numbers and ranges.
 pub fn run(program: &[Op], lines: &dyn Fn(usize) -> f64, literals: &dyn Fn(usize) -> f64) -> f64 {
     let mut stack: Vec<f64> = Vec::with_capacity(8);
     for op in program {

@@ -97,7 +97,8 @@ impl Sampler {
         sampler
     }
 
-    /// Takes the results of those `lines` whose digest is that of a line in the previous sampler.
+    /// Takes over the results of each of `lines` that has the same digest as a line in the previous
+    /// sampler.
     fn reuse(&mut self, mut before: Sampler, lines: &[usize]) {
         let mut old_lines: Vec<(u64, u32)> = before.digests.iter().copied().zip(0..).collect();
         order::sort(&mut old_lines);

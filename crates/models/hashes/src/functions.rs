@@ -209,8 +209,7 @@ fn split_tail(bytes: &[u8]) -> (&[u8], &[u8]) {
 }
 
 /// Hashes all whole 16-byte blocks, and then the last, incomplete block, which the caller has read
-/// as two words. The names of the constants and the state are those of the reference
-/// implementation.
+/// as two words. The constants and the state are named as in the reference implementation.
 fn murmur3_x64_128_with_tail(bytes: &[u8], seed: u64, tail_low: u64, tail_high: u64) -> (u64, u64) {
     const C1: u64 = 0x87c3_7b91_1142_53d5;
     const C2: u64 = 0x4cf5_ad43_2745_937f;

@@ -61,7 +61,8 @@ fn members(set: Set) -> impl Iterator<Item = usize> {
     rests.take_while(|rest| *rest != 0).map(|rest| rest.trailing_zeros() as usize)
 }
 
-/// Relates the operations to each other. Fails with the verdict if that is clear without a search.
+/// Relates the operations to each other. If the verdict is clear without a search, returns it as
+/// the error.
 fn relate(history: &History) -> Result<Vec<Related>, Verdict> {
     let counts = |op: &&Op| match op.kind {
         Kind::Read(value) => op.outcome == Outcome::Ok && value.is_some(),

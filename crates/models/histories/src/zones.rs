@@ -131,8 +131,8 @@ pub struct Watch {
 }
 
 impl Watch {
-    /// Records that a write begins. The write is ignored if its number is not higher than those of
-    /// all earlier writes.
+    /// Records that a write begins. The write is ignored if its number is not higher than the
+    /// numbers of all earlier writes.
     pub fn begin(&mut self, write: u32, at: Micros) {
         let last = self.writes.len().checked_sub(1).and_then(|last| self.writes.get(last));
         if self.clash.is_none() && last.is_none_or(|last| last.id < write) {
@@ -162,7 +162,7 @@ impl Watch {
         }
         self.start();
 
-        // Find the zone of the value. That of the initial state is the first.
+        // Find the zone of the value. The initial state has the first zone.
         let mut place = 0;
         if let Some(write) = value {
             let Some(index) = self.place(write) else {

@@ -101,7 +101,7 @@ impl Relationships {
         relationship_id(self.0.len())
     }
 
-    /// `folder` is that of the part that has these relationships.
+    /// `folder` holds the part that has these relationships.
     fn written(self, folder: &str) -> Vec<u8> {
         let relationship = |(target, number)| {
             let element = tag("Relationship").attr("Id", &relationship_id(number));

@@ -79,7 +79,7 @@ async fn run_of(step: &DraftStep) -> Option<StepRun> {
     Some(StepRun::new(entry, step))
 }
 
-/// The mistakes that only a step's explainer can show. `None` if that cannot be loaded.
+/// The mistakes that only a step's explainer can show. `None` if the explainer cannot be loaded.
 async fn faults_of_step(step: &DraftStep, known_run: Option<Rc<StepRun>>) -> Option<Vec<String>> {
     if !step.has_run() {
         return Some(Vec::new());
@@ -188,8 +188,8 @@ impl Checker {
         (key == run_key(step)).then_some(run)
     }
 
-    /// The selected step with its run at its end, if that has been computed. Subscribes the calling
-    /// effect to the arrival of runs.
+    /// The selected step with its run at its end, if the run has been computed. Subscribes the
+    /// calling effect to the arrival of runs.
     pub fn selected(self) -> Option<(Rc<StepRun>, DraftStep)> {
         self.ready_run_key.get();
         let step = self.desk.with_untracked(Writing::step)?;
@@ -203,7 +203,8 @@ impl Checker {
             let mut faults =
                 if writing.is_empty() { Vec::new() } else { writing.faults(&topics::slugs()) };
 
-            // Merges the faults of the runs into those of the text, in the order of their lines.
+            // Merges the faults of the runs into the faults of the text, in the order of their
+            // lines.
             for step in writing.steps() {
                 let key = step_key(step);
                 let of_run = self.known.with_value(|known| known.by_step.get(&key).cloned());
@@ -221,7 +222,8 @@ impl Checker {
     }
 }
 
-/// The part of a step's form that needs the step's run. It is empty until that has been computed.
+/// The part of a step's form that needs the step's run. It is empty until the run has been
+/// computed.
 #[component]
 pub fn WithRun<V, F>(children: F) -> impl IntoView
 where

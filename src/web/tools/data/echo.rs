@@ -21,7 +21,7 @@ const MOST_UNWRAPPED_BYTES: usize = 260;
 const HINT: &str =
     "Point at any part of your paste to see what it means. What is hatched was not judged.";
 
-/// The field that is explained, as an index into those of the paste.
+/// The field that is explained, as an index into the paste's fields.
 #[derive(Clone, Copy, Default, PartialEq)]
 enum Pointing {
     #[default]

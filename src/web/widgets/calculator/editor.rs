@@ -97,7 +97,7 @@ impl Editor {
         }
     }
 
-    /// Passes what the reader has typed to the run. If that refuses it, the field is reset.
+    /// Passes what the reader has typed to the run. If the run refuses it, the field is reset.
     pub fn type_text(self, text: &str) {
         let before = self.draft.get_untracked();
         if self.page.try_update(|state| state.type_text(text)) == Some(true) {

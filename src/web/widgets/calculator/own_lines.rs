@@ -72,7 +72,7 @@ impl OwnLines {
     }
 }
 
-/// Whether a run's text is that of a step in one of the topic's lessons.
+/// Whether a run's text equals the text of a step in one of the topic's lessons.
 fn is_from_lesson(player: &dyn Player) -> bool {
     let text = player.link().parts.into_iter().find(|(key, _)| key == player.text_link_key());
     let mut steps = player.lessons().iter().flat_map(|lesson| lesson.steps);

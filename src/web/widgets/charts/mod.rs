@@ -12,7 +12,7 @@ use leptos::prelude::*;
 use panel::{ChartPanel, Source};
 use wasm_split_helpers::{SplitLoaderError, wasm_split};
 
-/// The charts of each run, and then those of the studies, which are long computations.
+/// The charts of each run, and then the charts of the studies, which are long computations.
 #[component]
 fn RunPanels() -> impl IntoView {
     let page = use_page();

@@ -74,7 +74,8 @@ fn CandidateRun(
     }
 }
 
-/// The candidate whose run is shown for an answer: its own if that can be run, or the right one.
+/// The candidate whose run is shown for an answer: the answer's own candidate if it can be run, or
+/// else the right one.
 fn candidate_to_play(variant: &Variant, answer: Option<Answer>) -> &Candidate {
     match answer.and_then(|answer| variant.candidate(answer)) {
         Some(candidate) if variant.runs_the_answer() => candidate,

@@ -194,7 +194,7 @@ fn id_of(control_key: &str) -> String {
 #[component]
 fn LabelledInput(
     input: Input,
-    /// What the reader has typed or chosen, if that was refused.
+    /// What the reader has typed or chosen, if it was refused.
     refused: Option<String>,
 ) -> impl IntoView {
     let Input { key, label, value, options, hint } = input;

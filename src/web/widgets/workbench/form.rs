@@ -68,7 +68,7 @@ pub fn FormPanel() -> impl IntoView {
     }
 }
 
-/// Those of the form's controls that `pick` returns.
+/// The form's controls that `pick` returns.
 #[component]
 pub fn Controls(refusal: State<Option<Refusal>>, pick: fn(Form) -> Vec<Control>) -> impl IntoView {
     let page = use_page();
@@ -162,7 +162,7 @@ pub fn submit(page: PageContext, command: Command) -> Result<(), String> {
     Ok(())
 }
 
-/// The key of the control that an event comes from, if that is one of these elements.
+/// The key of the control that an event comes from, if the control is one of `elements`.
 fn key_of(event: &ev::Event, elements: &str) -> Option<String> {
     target_of(event, elements)?.get_attr("data-key")
 }

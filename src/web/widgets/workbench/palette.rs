@@ -133,7 +133,8 @@ fn in_window(event: &ev::PointerEvent) -> (i32, i32) {
     (event.client_x(), event.client_y())
 }
 
-/// The command for a tool that is dropped at a point of the window, if that lies in the picture.
+/// The command for a tool that is dropped at a point of the window, if the point lies in the
+/// picture.
 fn command_for_drop(page: PageContext, key: &str, (x, y): (i32, i32)) -> Option<Command> {
     let picture = document().query_selector(".pictures .stage").ok()??.get_bounding_client_rect();
     let x = f64::from(x) - picture.left();

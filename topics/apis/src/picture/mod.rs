@@ -34,7 +34,7 @@ struct Frame<'a> {
 }
 
 impl Frame<'_> {
-    /// Lets a click on the area perform the action, if that is possible now.
+    /// Lets a click on the area perform the action, if the action is possible now.
     fn make_clickable(&self, sketch: &mut Sketch, area: Area, action: &Action) {
         if let Some(button) = self.buttons.iter().find(|button| button.act == *action) {
             sketch.action_button(area, &button.label, action);

@@ -18,7 +18,7 @@ const NOTE_ROOM: Em = Em(4.2);
 const MAX_TICKET_HEIGHT: Em = Em(11.0);
 const THIEF_HEIGHT: Em = Em(5.0);
 
-/// Splits the stage into the area of the machines and that of the timeline.
+/// Splits the stage into the area of the machines and the area of the timeline.
 pub fn bands(sketch: &Sketch) -> [Area; 2] {
     let timeline = Track::rest().at_least(timeline::LEAST_HEIGHT * sketch.em);
     sketch.stage().rows(sketch.space.medium, [Track::share(2.5), timeline])
@@ -201,8 +201,8 @@ fn draw_copy(
     }
 }
 
-/// Draws the checks that a service makes, each with a tick or a cross. `outcome` is that of the
-/// call in this minute.
+/// Draws the checks that a service makes, each with a tick or a cross. `outcome` is the result of
+/// the call in this minute.
 fn draw_services(
     sketch: &mut Sketch,
     card: Area,

@@ -74,7 +74,7 @@ fn count_rank(name: &str) -> Option<usize> {
 }
 
 /// Whether a line names the columns of queries and counts, as `Top queries,Clicks` does, or only
-/// that of queries.
+/// the column of queries.
 pub fn is_header(line: &str) -> bool {
     let cells = || line.split([',', ';', '\t', '|']);
     let is_name = |word: &str| query_rank(word).or(count_rank(word)).is_some();

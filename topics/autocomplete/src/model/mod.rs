@@ -8,8 +8,8 @@
 //! [`Shards`] spreads the queries over several servers, [`Client`] is the browser that debounces
 //! its requests, and [`next_score`] lets old searches fade.
 //!
-//! The invariant: with or without lists, compression or shards, the suggestions are those of a
-//! plain scan. They rank by fewest typos, then by count, then by code points.
+//! The invariant: with or without lists, compression or shards, the suggestions equal what a plain
+//! scan finds. They rank by fewest typos, then by count, then by code points.
 //!
 //! Unlike in a product, only the start of a query matches, accents are not folded, and nothing is
 //! personalised or filtered.

@@ -172,7 +172,8 @@ impl Simulation for Service {
         (format!("A trie of {whose}"), text.into())
     }
 
-    /// Each keystroke is a story of its own, so that the cost of a story is that of one keystroke.
+    /// Each keystroke is a story of its own, so that the cost of a story is the cost of one
+    /// keystroke.
     fn work(&mut self, story: &mut Story<Service>) {
         if matches!(self.stage, Stage::Network(_)) {
             self.tick(story);

@@ -79,7 +79,7 @@ fn widths(in_focus: &[bool], room: f32, readable: f32, widest: f32) -> Vec<f32> 
 
 /// The leaves get room for readable rows first, and then a share of the rest.
 fn leaf_height(room: f32, em: f32, rows: f32, inner_levels: f32) -> f32 {
-    /// An inner level's height, as a share of that of the leaves.
+    /// An inner level's height, as a share of the leaves' height.
     const INNER_WEIGHT: f32 = 0.55;
     const LEAST_SHARE: f32 = 0.3;
     let readable = (READABLE_ROW * em * rows + 2.0 * LEAF_PADDING_PX)

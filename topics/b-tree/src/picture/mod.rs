@@ -31,8 +31,8 @@ const BAR_CORNER: f32 = 2.0;
 /// The height of the summaries of two small trees.
 const MIN_SUMMARY_HEIGHT: Em = Em(3.7);
 const MAX_SUMMARY_HEIGHT: Em = Em(6.8);
-/// The height of any other second tree, as a share of the first one's: if that shows its keys, and
-/// if it does not.
+/// The height of any other second tree, as a share of the first one's: if the first shows its keys,
+/// and if it does not.
 const UNDER_KEYS: f32 = 0.62;
 const UNDER_SHAPE: f32 = 0.95;
 

@@ -52,7 +52,7 @@ impl Shop {
         let out_of_reach =
             if is_out_of_reach { answer(&scan, scan_is_covered) } else { Vec::new() };
 
-        // Choose the plan. `why_scan` is the reason for a full scan, if that is chosen.
+        // Choose the plan. `why_scan` is the reason for a full scan, if the plan is a full scan.
         let mut rival = Tally { label: "a full scan", pages: scan_cost };
         let (reads, why_scan) = match by_index {
             Ok(reads) if self.settings.plan != Plan::Cheapest || reads.len() <= scan.len() => {

@@ -130,8 +130,8 @@ impl CachedTree {
         self.recent.push(key);
     }
 
-    /// The fewest keys in those of these pages that are leaves. The last leaf is left out, because
-    /// it may still fill.
+    /// The fewest keys in any leaf among these pages. The last leaf is left out, because it may
+    /// still fill.
     pub fn emptiest_leaf(&self, pages: &[PageId]) -> Option<usize> {
         let pages =
             pages.iter().filter(|id| **id != self.tree.last_leaf()).map(|id| self.tree.page(*id));

@@ -61,8 +61,8 @@ pub struct Seen {
 pub struct Activity {
     pub task: Option<Task>,
     pub seen: Vec<Seen>,
-    /// All pages read, and those of them that came from the disk. A long scan lists only its first
-    /// ones in `seen`.
+    /// How many pages were read, and how many of them came from the disk. A long scan lists only
+    /// its first ones in `seen`.
     pub reads: u32,
     pub disk_reads: u32,
     pub written: Vec<PageId>,

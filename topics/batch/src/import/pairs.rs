@@ -46,7 +46,7 @@ impl Pairs {
     }
 
     /// Calls `add` with each key and its count. A comma ends a pair only after a count, because
-    /// keys may have commas. Returns the end of the line if that is no pair.
+    /// keys may have commas. Returns the end of the line if it is not a pair.
     pub fn line<'a>(
         &mut self,
         line: &'a str,

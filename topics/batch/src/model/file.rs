@@ -54,7 +54,7 @@ impl File {
         self.names.len()
     }
 
-    /// A key beyond those of the file is a product that nobody has ordered.
+    /// A key beyond the file's keys is a product that nobody has ordered.
     pub fn name(&self, key: usize) -> String {
         self.names.get(key).cloned().unwrap_or_else(|| product(key))
     }

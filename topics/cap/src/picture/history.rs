@@ -171,7 +171,7 @@ fn draw_missed_write(
         place = place.within(to.x - from.x - sketch.em);
     }
 
-    // Without its word, the line could not be told from those of the writes that were seen.
+    // Without its word, the line could not be told from the lines of the writes that were seen.
     sketch.label_then(
         Text::tag("missed", Look::Tinted(Token::Red)).optional(),
         place,

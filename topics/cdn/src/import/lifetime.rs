@@ -1,5 +1,5 @@
-//! Says who stores a response, for how long, and why. The verdicts are those of the model,
-//! whose `Terms` say whether a cache stores a response, for how long it is fresh, and why.
+//! Says who stores a response, for how long, and why. The verdicts come from the model, whose
+//! `Terms` say whether a cache stores a response, for how long it is fresh, and why.
 
 use super::exchange::Exchange;
 use crate::model::{Headers, Reason, Rules, SECOND, Sharing, Terms, Time, http_date, judge};

@@ -117,7 +117,7 @@ impl Transcript {
             }
         }
 
-        // A header that fits both sections stays in that of the header before it.
+        // A header that fits both sections stays in the section of the header before it.
         for field in block {
             let is_second_policy = field.name == "cache-control"
                 && self.current.request.has("cache-control")

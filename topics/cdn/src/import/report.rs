@@ -145,7 +145,7 @@ pub struct Report {
     pub outcome: Outcome,
     /// The header, for quoting.
     pub evidence: String,
-    /// The name after “from”, unless it is that of a known CDN.
+    /// The name after “from”, unless it names a known CDN.
     pub host: Option<String>,
 }
 
@@ -214,7 +214,8 @@ fn indirect_report((name, value): (&str, &str)) -> Option<Report> {
             let metric = value.split(',').find(|metric| metric.contains("cdn-cache"))?;
             (CDN, Outcome::of_words(&metric.to_ascii_lowercase()), metric.trim())
         }
-        // A hit has the number of this request, and that of the request which filled the cache.
+        // A hit has the number of this request, and the number of the request that filled the
+        // cache.
         "x-varnish" if value.split(',').any(|ids| ids.trim().contains(' ')) => {
             ("Varnish", Outcome::Hit, value)
         }

@@ -300,7 +300,7 @@ fn describe_earlier(number: usize, exchange: &Exchange) -> String {
 fn earlier_responses(Responses { last, earlier, .. }: &Responses) -> Option<Finding> {
     let before = earlier.last()?;
 
-    // A 304 may leave headers out, but those that it has must be those of the 200.
+    // A 304 may leave headers out, but the headers that it has must equal the 200's.
     let confirms = |exchange: &Exchange, name: &str| {
         matches!(exchange.status, Some(200 | 304)) && exchange.response.has(name)
     };

@@ -143,7 +143,7 @@ fn appearance(stage: &Stage, message: &Message, arrives: Micros) -> (f32, String
     }
 }
 
-/// Messages of named users have a label. Those of other visitors are dots.
+/// Messages of named users have a label. Messages of other visitors are dots.
 pub fn draw(sketch: &mut Sketch, stage: &Stage) {
     for (arrives, due) in stage.world.agenda.iter() {
         let Due::Message(message) = due else { continue };

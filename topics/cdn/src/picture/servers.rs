@@ -87,7 +87,7 @@ fn draw_origin(sketch: &mut Sketch, Stage { world, layout, .. }: &Stage) {
 }
 
 /// A cache's own order changes with every hit, so its copies are drawn in the order of popularity
-/// and version, which is that of their bodies.
+/// and version, which is the order of their bodies.
 fn sorted_entries(cache: &Cache<Visit>) -> Vec<&Entry> {
     sim::order::sorted_by_key(cache.entries(), |entry| entry.response.body)
 }

@@ -10,7 +10,7 @@ use super::{
     Vector, WallClock,
 };
 
-/// The timestamps that a message carries: those of the event that has sent it.
+/// The timestamps that a message carries. They come from the event that has sent it.
 #[derive(Clone, Copy)]
 struct Timestamps {
     lamport: Lamport,

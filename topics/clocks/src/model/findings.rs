@@ -3,7 +3,7 @@
 
 use super::{Discard, Event, Ms, Relation, Run, Scheme};
 
-/// An event whose timestamp is not above that of an event directly before it.
+/// An event whose timestamp is not above the timestamp of an event directly before it.
 #[derive(Clone, Copy, Debug)]
 pub struct Inversion<'a> {
     pub cause: &'a Event,
@@ -62,9 +62,9 @@ impl Run {
         self.events_until(now).filter_map(overtaking).collect()
     }
 
-    /// Whether the messages of `first` left before those of `second`, by “happened before”. The
-    /// messages of a write leave only after its commit wait, so the order of the two events does
-    /// not settle that.
+    /// Whether the messages of `first` left before the messages of `second`, by “happened before”.
+    /// The messages of a write leave only after its commit wait, so the order of the two events
+    /// does not settle that.
     fn has_sent_before(&self, first: &Event, second: &Event) -> bool {
         let sends_after_first =
             |event: &Event| event.machine == first.machine && event.done > first.done;

@@ -55,8 +55,8 @@ impl Picture<'_> {
     }
 
     /// Asks for the label of a mark, which may be empty. If the note is about the mark, its line
-    /// ends at the mark's `body`, or at the label if that stands between them. `decorate` gets the
-    /// label's area.
+    /// ends at the mark's `body`, or at the label if the label stands between them. `decorate` gets
+    /// the label's area.
     pub(super) fn label_mark(
         &mut self,
         id: Id,

@@ -5,7 +5,7 @@
 //! most of the bytes. Similar neighbours also encode well, by dictionaries, runs and deltas. In a
 //! single record, tags or a shared schema let a reader skip fields that it does not know.
 //!
-//! The encoders write the real bytes, and tests compare them with those of the real libraries.
+//! The encoders write the real bytes, and tests compare them with the real libraries' bytes.
 //! Compression and nested Parquet values are left out.
 
 pub mod layout;

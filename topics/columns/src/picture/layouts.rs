@@ -167,7 +167,7 @@ fn draw_asking_cell(
 
 impl Frame<'_> {
     /// Draws a file as `boxes` boxes under a title. Returns a point for the note: under the last
-    /// cell that was read needlessly, or else read at all, if that is in the file's last line.
+    /// cell that was read needlessly, or else read at all, if that cell is in the file's last line.
     fn draw_file(
         &self,
         sketch: &mut Sketch,

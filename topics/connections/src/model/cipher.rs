@@ -72,7 +72,8 @@ impl Cipher {
         let factor = little_endian(&secret[..16]) & FACTOR_MASK;
         let offset = little_endian(&secret[16..32]);
 
-        // The last chunk holds two lengths: 0 for the associated data, and that of the message.
+        // The last chunk holds two lengths: 0 for the associated data, and the length of the
+        // message.
         let lengths = (encrypted.len() as u128) << 64;
         let mut sum = [0_u64; 5];
         for chunk in encrypted.chunks(16).map(little_endian).chain([lengths]) {

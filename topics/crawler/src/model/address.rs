@@ -1,5 +1,5 @@
 //! URL normalisation, so that different spellings of one URL compare equal. For example,
-//! `https://SHOP.test/sale/../tea#price` becomes `https://shop.test/tea`. The results are those of
+//! `https://SHOP.test/sale/../tea#price` becomes `https://shop.test/tea`. The results match
 //! `canonicalize_url` in w3lib, which Scrapy uses.
 
 use super::escapes::{decode, encode};

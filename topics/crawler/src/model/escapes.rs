@@ -13,7 +13,7 @@ pub fn encode(bytes: &[u8], safe: &[u8]) -> String {
     text
 }
 
-/// Undoes escapes. Those of the bytes in `kept` stay, in capitals.
+/// Undoes escapes. The bytes in `kept` stay escaped, in capitals.
 pub fn decode(text: &str, kept: &[u8]) -> Vec<u8> {
     let mut bytes = Vec::new();
     let mut rest = text.as_bytes();

@@ -1,5 +1,5 @@
-//! Parses `robots.txt` (RFC 9309), and decides whether a crawler may fetch a URL. The results are
-//! those of Protego, Scrapy's parser, which also forgives common mistakes.
+//! Parses `robots.txt` (RFC 9309), and decides whether a crawler may fetch a URL. The results match
+//! Protego, Scrapy's parser, which also forgives common mistakes.
 //!
 //! ```text
 //! User-agent: *

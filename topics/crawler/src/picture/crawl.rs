@@ -169,7 +169,7 @@ fn draw_memory(sketch: &mut Sketch, set: Area, crawl: &Crawl, layout: &Layout) {
     sketch.label(Text::name("Seen set"), Place::inside(title));
 }
 
-/// The bits of the filter. Those of the page in the note are coloured: red if it is lost.
+/// The bits of the filter. The bits of the page in the note are coloured: red if it is lost.
 fn draw_bits(sketch: &mut Sketch, area: Area, filter: &Bloom, crawl: &Crawl) {
     let grid = area.packed(filter.shape().bits() as usize, 1.0, HAIRLINE);
     for (cell, is_set) in grid.cells().zip(filter.bits()) {

@@ -81,7 +81,7 @@ impl Layout {
         Host::ALL.into_iter().zip(self.sites).filter(|(_, site)| !site.is_empty())
     }
 
-    /// The square of a page. That of a page too deep in the calendar is empty.
+    /// The square of a page. It is empty for a page that is too deep in the calendar.
     pub fn page_area(&self, page: Page) -> Area {
         let site = self.site(Host::of(page));
         let room = site.in_row(self.graph).padded(site.w / 8.0, 1.5 * self.radius);

@@ -95,7 +95,7 @@ pub struct Crawl {
     pub seen_before: usize,
     /// The most requests that one host has had at the same time.
     pub most_at_once: usize,
-    /// Which of its host's fetches was that of the story, counted from 1.
+    /// Which of its host's fetches was the story's fetch, counted from 1.
     pub story_turn: Option<u32>,
     pub last_answer: Micros,
     /// When a page outside the calendar last arrived for the first time.

@@ -145,7 +145,7 @@ impl Sequence {
         None
     }
 
-    /// Places a character, after those of its neighbours that are still in the queues.
+    /// Places a character, after placing any of its neighbours that are still in the queues.
     /// Returns `None` if it has to wait.
     fn place(&mut self, item: &Item, queues: &mut [VecDeque<Item>; AUTHORS]) -> Option<()> {
         if self.seen.has(item.id) {

@@ -104,7 +104,7 @@ impl Comparison {
         None
     }
 
-    /// Why a store does not save enough to replace the tables, if that is so.
+    /// Why a store does not save enough to replace the tables. `None` if it does.
     fn lack_of_gain(&self, layout: Layout) -> Option<Reason> {
         if layout == Layout::Tables || self.obstacle(Layout::Tables).is_some() {
             return None;

@@ -37,7 +37,7 @@ pub fn run(run: &mut Run, operation: Operation) -> Vec<Value> {
             let ids = matching(run, Collection::Texts, &|text| text.has_word(word));
             answer.extend(ids.into_iter().map(|id| Field::Post.of(id)));
         }
-        // The follows are sorted by follower, so those of one user are neighbours in both columns.
+        // The follows are sorted by follower, so one user's follows are neighbours in both columns.
         Operation::Friends(user) => {
             answer = two_hops(user, |user| {
                 let range = run.range(Collection::Followers, Field::User.of(user));

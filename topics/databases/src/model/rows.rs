@@ -86,7 +86,7 @@ fn update(run: &mut Run, collection: Collection, record: u32, value: Value) {
     }
     run.set(collection, record, value);
 
-    // Write the post's entry again in the list of each of its words, and in that of its author.
+    // Write the post's entry again in the list of each of its words, and in the list of its author.
     if run.layout() == Layout::Search && collection == Collection::Posts {
         let words =
             cells.iter().filter(|cell| cell.field == Field::Text).flat_map(|text| text.words());

@@ -203,7 +203,7 @@ impl Painter<'_> {
         can_merge.then_some(main)
     }
 
-    /// Whether a cell should show its value as text, if that fits.
+    /// Whether a cell should show its value as text, if the text fits.
     fn wants_text(&self, place: Place, value: Value, state: State) -> bool {
         let is_key_of_touched_record =
             || self.touches().iter().any(|touch| Place { cell: 0, ..touch.place } == place);

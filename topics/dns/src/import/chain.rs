@@ -157,8 +157,8 @@ impl<'a> Chain<'a> {
         Some((ttl, ttl.clamp(MIN_TTL, longest)))
     }
 
-    /// Whether a record answers a question about another name than those of this chain.
-    /// Without NS records, an address outside the chain cannot be that of a name server.
+    /// Whether a record answers a question about a name that is not in this chain. Without NS
+    /// records, an address outside the chain cannot belong to a name server.
     fn is_second_lookup(&self, record: &Entry) -> bool {
         let has_name_servers =
             self.output.records.iter().any(|other| matches!(other.content, Content::NameServer));

@@ -8,7 +8,7 @@ use crate::world::{Change, Gives, STUBBORN_TTL, Server, World};
 use sim::{Micros, SECOND};
 use sketch::Text;
 
-/// The note on the latest action, unless that is a lookup.
+/// The note on the latest action, unless the action is a lookup.
 pub fn of_action(world: &World, at: Micros, shows_fleet: bool) -> Option<Text> {
     let (action, index) = world.latest_action?;
     let event = world.events.get(index)?;

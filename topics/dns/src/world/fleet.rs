@@ -1,5 +1,5 @@
-//! The *fleet*: all resolvers but that of the one client whom the picture follows. Each has a cache
-//! of its own, and clients that keep asking for the site's name.
+//! The *fleet*: all resolvers except the one that the followed client uses. Each has a cache of its
+//! own, and clients that keep asking for the site's name.
 
 use super::EPOCH;
 use super::authority::{Authority, Server};

@@ -42,8 +42,8 @@ impl Checksum {
     }
 }
 
-/// `size` is that of a chunk. The window shrinks at the end of the file, so only there can it match
-/// a short last chunk.
+/// `size` is the size of a chunk. The window shrinks at the end of the file, so only there can it
+/// match a short last chunk.
 pub fn delta(size: usize, old: &[u8], new: &[u8]) -> Delta {
     let old_chunks = Cutter::Fixed(size).chunks(old);
     // The bytes stand for the strong hash, which is looked at only where the checksum matches.

@@ -167,7 +167,7 @@ impl Service {
         if is_stale { Exchange::Overwrote(newest) } else { Exchange::Recorded(newest + 1) }
     }
 
-    /// Gives a device the newest version's hashes, and those of any new conflicted copies.
+    /// Gives a device the newest version's hashes, and the hashes of any new conflicted copies.
     fn notify(&mut self, index: usize) -> Exchange {
         let device = &mut self.devices[index];
         let copies = self.metadata[device.cursor..].iter().filter(|row| row.version.is_none());

@@ -178,7 +178,7 @@ pub fn draw_curve(sketch: &mut Sketch, world: &World, area: Area) {
     let has_labels = true;
     let timeline = Timeline::new(world, plot_in(sketch, world, body, has_labels));
 
-    // Both counts are those of the last entry at or before the moment, and 0 before the first.
+    // Both counts come from the last entry at or before the moment, and 0 before the first.
     let knowing = |at: Micros| {
         let known = tracked.curve.partition_point(|(after, _)| tracked.began + after <= at);
         known.checked_sub(1).and_then(|last| tracked.curve.get(last)).map_or(0, |(_, count)| *count)

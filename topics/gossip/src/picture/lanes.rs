@@ -35,7 +35,7 @@ pub fn fit(sketch: &Sketch, world: &World, panel: Area) -> bool {
 }
 
 /// Returns a point on the top lane for a note: the moment at which a node wrongly revived the
-/// member, or else that of the member's latest change.
+/// member, or else the moment of the member's latest change.
 pub fn draw(sketch: &mut Sketch, world: &World, timeline: &Timeline) -> Point {
     let subject = world.record.tracked.subject;
     let em = sketch.em;

@@ -81,7 +81,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, area: Area, highlighted: Option<
 }
 
 /// Names a node beside its row and at the head of its column. In a dense table, names may be
-/// omitted, except that of `looked_at`, the outlined node.
+/// omitted, except the name of `looked_at`, the outlined node.
 fn write_names(
     sketch: &mut Sketch,
     world: &World,

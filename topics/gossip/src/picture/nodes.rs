@@ -212,7 +212,7 @@ impl Countdown {
     }
 }
 
-/// The timer to draw around a node, if any: that of a request, a probe or a missing heartbeat.
+/// The timer to draw around a node, if any. It is for a request, a probe or a missing heartbeat.
 pub fn countdown(world: &World, ring: &Ring, id: NodeId) -> Option<Countdown> {
     if let Some(request) = shown_request(world) {
         let is_waiting = id == request.entry && world.record.requests.last() == Some(&false);

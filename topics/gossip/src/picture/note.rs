@@ -33,7 +33,7 @@ pub enum Target {
 /// The sentence, and what its line points at.
 type Note = (String, Target);
 
-/// `phi_now` is the end of the line of phi, if that is drawn.
+/// `phi_now` is the end of the line of phi, if the line is drawn.
 pub fn draw(
     sketch: &mut Sketch,
     world: &World,

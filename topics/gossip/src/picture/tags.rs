@@ -55,7 +55,7 @@ fn tag_node(sketch: &mut Sketch, ring: &Ring, id: NodeId, tag: Text) {
 }
 
 /// Next to a node and within the cluster's area, on the side that faces away from the others if
-/// that is free.
+/// that side is free.
 fn beside(sketch: &Sketch, ring: &Ring, id: NodeId, tag: &Text) -> Place {
     let Disc { centre, radius } = ring.disc(id);
     let is_hub = ring.hub == Some(id);

@@ -63,7 +63,7 @@ pub fn shown_request(world: &World) -> Option<&Request> {
     is_recent.then_some(request)
 }
 
-/// The node whose heartbeats are drawn as an example of those of all nodes.
+/// The node whose heartbeats are drawn as an example for all nodes.
 pub fn example_node(world: &World, ring: &Ring) -> Option<NodeId> {
     let is_subject =
         |id: NodeId| focus(world) == Focus::Member && id == world.record.tracked.subject;

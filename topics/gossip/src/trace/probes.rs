@@ -118,8 +118,8 @@ pub fn shown(world: &World) -> Option<&ProbeTrail> {
     standing.or(Some(running))
 }
 
-/// Without a member to follow, the picture follows the probes across a broken link, or else those
-/// of the first node.
+/// Without a member to follow, the picture follows the probes across a broken link, or else the
+/// probes of the first node.
 fn is_followed(world: &World, probe: Probe) -> bool {
     let tracked = &world.record.tracked;
     if world.record.trace.situation == Situation::Partition {
@@ -192,7 +192,7 @@ pub fn record_failure(world: &mut World, origin: NodeId, target: NodeId) {
     close(world, probe, outcome);
 }
 
-/// Ends an open probe. It replaces the closed one, unless that is more interesting.
+/// Ends an open probe. It replaces the closed probe, unless the closed probe is more interesting.
 fn close(world: &mut World, probe: Probe, outcome: Outcome) {
     let open = &mut world.record.trace.probes.open;
     let Some(place) = open.iter().position(|trail| trail.probe == probe) else { return };

@@ -40,7 +40,7 @@ pub fn read(text: &str) -> Result<Id, &'static str> {
     }
     let path = text.split(['?', '#']).next().unwrap_or(text).trim_end_matches('/');
 
-    // A number of up to 32 bits at the end of a URL is more likely that of a page or a photo.
+    // A number of up to 32 bits at the end of a URL more likely identifies a page or a photo.
     let id = Id::parse(path.rsplit('/').next().unwrap_or(path)).ok();
     id.filter(|id| id.bits() >> 32 > 0).ok_or("this link does not end in a long id")
 }

@@ -45,7 +45,7 @@ fn common_origin(lines: &[&str]) -> usize {
     if lines.iter().all(|line| linked_origin(line) == origin) { origin } else { 0 }
 }
 
-/// The kind of id that the settings show. Only that of Snowflake has fields to set.
+/// The kind of id that the settings show. Only Snowflake has fields to set.
 fn scheme_of(pasted: &Pasted) -> Scheme {
     if pasted.has_snowflakes() {
         return Scheme::Snowflake;
@@ -64,7 +64,7 @@ enum Source {
     List,
     /// Each long id counts, wherever it is in its line.
     Anywhere,
-    /// Each field of a document has a line, and only those of `_id` count.
+    /// Each field of a document has a line, and only the lines of `_id` count.
     Labelled,
     /// The ids are in one field of a table, a log or JSON.
     Field(Box<Records>, Place),
@@ -152,14 +152,14 @@ fn field_of(id: Id, text: &Text) -> &'static str {
     text.field(&name).map_or("id", |field| field.name())
 }
 
-/// A column is explained by the format of its ids, if they all have the same.
+/// A column is explained by the format of its ids, if they all have one format.
 fn common_field(column: &Field, text: &Text) -> &'static str {
     let mut fields = column.filled().flat_map(find::read).map(|id| field_of(id, text));
     fields.next().filter(|first| fields.all(|field| field == *first)).unwrap_or("id")
 }
 
 impl IdReader {
-    /// Why some ids of the paste may not have been read, if that is so.
+    /// Why some ids of the paste may not have been read. `None` if all were.
     fn gap(&self, text: &Text) -> Option<String> {
         let rejected = text.rejected().lines.len() as u64 + text.rejected().more;
         if self.stop == Some(Stop::Limit) {

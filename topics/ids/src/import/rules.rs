@@ -14,7 +14,7 @@ pub struct Ids {
     /// Where each id is in the paste.
     pub cells: Vec<Span>,
     pub settings: Settings,
-    /// Why some ids of the paste may not have been read, if that is so.
+    /// Why some ids of the paste may not have been read. `None` if all were.
     pub gap: Option<String>,
     /// The label of another field that has times.
     pub time_field: Option<String>,

@@ -28,7 +28,7 @@ const UNUSED_BIT: Ink = Ink::with_alpha(Token::Soft, 18);
 const UNUSED_DIGIT: Ink = Ink::with_alpha(Token::Soft, 90);
 /// The height of the boxes, as a multiple of the funnels that lead to them.
 const BOXES_TO_FUNNELS: f32 = 2.4;
-/// The ground of a box is paler than a tint, and that of a black field paler still.
+/// The ground of a box is paler than a tint, and the ground of a black field is paler still.
 const BOX_ALPHA: u8 = 26;
 const BLACK_BOX_ALPHA: u8 = 14;
 /// A bold heading would not fit into a narrower box.
@@ -359,7 +359,7 @@ impl Picture<'_> {
             vec![if area.w < MIN_BOLD_BOX_WIDTH * em { heading } else { heading.bold() }];
         let has_three_lines = self.bands.panel != Panel::Top && area.h >= 3.0 * (LINE_HEIGHT * em);
 
-        // The cards show a made id's fields, but nothing else shows those of a pasted id.
+        // The cards show a made id's fields, but nothing else shows a pasted id's fields.
         let prefers_contents = !has_limits || (self.world.pasted.is_some() && !self.is_dragging);
         if has_three_lines || prefers_contents {
             lines.push(first_that_fits(&contents(role, dissection)));

@@ -38,7 +38,7 @@ pub struct Answer {
     pub result: Result<Id, Failure>,
     /// The id's value as the client has read it, by which ids are compared. 0 after a failure.
     pub value: u128,
-    /// The first answer with the same value, if that is an earlier one.
+    /// The first answer with the same value, if it is an earlier answer than this one.
     pub repeats: Option<u32>,
     /// Whether a later answer has the same value.
     pub is_repeated: bool,
@@ -69,7 +69,7 @@ pub struct Ledger {
     pub incidents: Vec<Incident>,
     /// The first answer with each value.
     first: BTreeMap<u128, u32>,
-    /// The largest value of all milliseconds before that of the last answer.
+    /// The largest value of all milliseconds before the last answer's millisecond.
     largest_before: u128,
     /// The value of each machine's latest id.
     last_values: [u128; 4],

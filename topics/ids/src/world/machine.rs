@@ -80,7 +80,7 @@ impl Machine {
         }
     }
 
-    /// What sets the machine's ids apart from those of others: a word and its value.
+    /// What sets the machine's ids apart from other machines' ids: a word and its value.
     pub fn identity(&self) -> Option<(&'static str, u64)> {
         match &self.generator {
             Generator::Snowflake(generator) => Some(("machine id", generator.machine)),

@@ -220,7 +220,7 @@ impl World {
         self.request(at, machine, 1, Tone::Minor);
     }
 
-    /// Asks a machine for this many ids. `tone` is that of the event if nothing goes wrong.
+    /// Asks a machine for this many ids. `tone` is the event's tone if nothing goes wrong.
     pub fn request(&mut self, at: Micros, machine_index: usize, ids: u32, tone: Tone) {
         let first_answer = self.ledger.answers.len();
         self.machines[machine_index].waiting.extend((0..ids).map(|_| at));

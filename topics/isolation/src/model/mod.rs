@@ -33,13 +33,13 @@ pub use statement::{
 /// A database server with its sessions.
 pub trait Engine {
     /// Sends a statement to a session that is not waiting. Returns the answers that arrive because
-    /// of it: its own, unless it has to wait, and those of the sessions that it has freed. A
+    /// of it: its own, unless it has to wait, and the answers of the sessions that it has freed. A
     /// waiting session takes only `Statement::Timeout`, which has no answer of its own. Outside a
     /// transaction, a statement commits by itself.
     fn execute(&mut self, session: Session, statement: Statement) -> Vec<(Session, Answer)>;
     fn is_waiting(&self, session: Session) -> bool;
-    /// Whether the session has begun a transaction that has not ended, even if that can only roll
-    /// back.
+    /// Whether the session has begun a transaction that has not ended, even if the transaction can
+    /// only roll back.
     fn is_in_transaction(&self, session: Session) -> bool;
     /// What a new session would read, in the order of the ids.
     fn committed_rows(&self) -> Vec<Row>;

@@ -76,7 +76,8 @@ impl Picture<'_> {
                 continue;
             }
 
-            // The line ends at the session's next beat, or at the present if that is still to come.
+            // The line ends at the session's next beat, or at the present if that beat is still to
+            // come.
             let from = self.layout.mark(index, session);
             let y = match next {
                 Some((next, _)) if next < self.beats.len() => self.layout.y(next),

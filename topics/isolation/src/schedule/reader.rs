@@ -95,8 +95,8 @@ fn locate_in_line(text: &str, fault: ParseError) -> (usize, ParseError) {
     )
 }
 
-/// The text with its steps in the order of these sessions. `None` unless that has each step exactly
-/// once.
+/// The text with its steps in the order of these sessions. `None` unless `order` has each step
+/// exactly once.
 pub fn reorder_text(text: &str, schedule: &Schedule, order: &[Session]) -> Option<String> {
     let mut left: Vec<_> = schedule.steps.iter().collect();
     let mut order = order.iter();

@@ -45,8 +45,8 @@ fn index_refusal(query: &Query, names: &Names) -> Option<String> {
 }
 
 impl Schedule {
-    /// Turns the steps that cannot run there into faults. `level` is that of every `BEGIN` which
-    /// names none.
+    /// Turns the steps that cannot run there into faults. `level` applies to every `BEGIN` that
+    /// names no level.
     pub fn for_server(mut self, product: Product, level: Level) -> Schedule {
         let level_of = |step: &Step| {
             if let Command::Begin(own) = step.command { own.or(Some(level)) } else { step.level }

@@ -116,7 +116,7 @@ struct Application {
 }
 
 impl Application {
-    /// The value of an expression that is a variable, if that has one.
+    /// The value of an expression that is a variable, if the variable has a value.
     fn variable(&self, part: &Expression) -> Option<Datum> {
         match part {
             Expression::Variable(Variable::Changed) => Some((self.matched as i32).into()),
@@ -201,7 +201,7 @@ struct Runner {
 }
 
 impl Run {
-    /// `level` is that of every `BEGIN` which names none.
+    /// `level` applies to every `BEGIN` that names no level.
     pub fn new(schedule: &Schedule, product: Product, level: Level) -> Run {
         let engine: Box<dyn SqlEngine> = match product {
             Product::Postgres => Box::new(Postgres::with_records(&schedule.rows)),
@@ -277,7 +277,8 @@ impl Runner {
         is_next_of_session && (is_free || step.command == Command::Timeout)
     }
 
-    /// Plays one turn: sends a step, and records its beat and those of the sessions that it frees.
+    /// Plays one turn: sends a step, and records its beat and the beats of the sessions that it
+    /// frees.
     fn take(&mut self, index: u32, step: &Step, turn: u32) {
         let before = self.engine.state();
         let mut own = self.prepare(index, step, turn);

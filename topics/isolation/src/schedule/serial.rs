@@ -7,8 +7,8 @@ use super::{Beat, Run};
 use crate::model::Failure;
 use crate::model::sql::{Record, Verb};
 
-/// Runs a beat's statement on a table that nobody else uses. Returns whether the answer is the
-/// same.
+/// Runs a beat's statement on a table that nobody else uses. Returns whether the answer equals the
+/// beat's answer.
 fn repeats(beat: &Beat, table: &mut Vec<Record>) -> bool {
     let (Some(plan), Some(_)) = (&beat.plan, beat.answer()) else { return true };
 

@@ -53,8 +53,8 @@ pub(crate) static MEASUREMENTS: LazyLock<Vec<Measurement>> = LazyLock::new(|| {
 });
 
 impl Measurement {
-    /// Parses one line of the file. It gets `new_row` unless its first name is that of a classic
-    /// number. `None` for the header, or any other line without a valid time.
+    /// Parses one line of the file. It gets `new_row` unless its first name names a classic number.
+    /// `None` for the header, or any other line without a valid time.
     pub fn parse(line: &'static str, new_row: usize) -> Option<Measurement> {
         let cells: Vec<_> = line.split('\t').collect();
         let [names, typical, low, high, kib, rate, place, source, year, basis, conditions] =

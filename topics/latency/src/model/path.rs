@@ -417,7 +417,7 @@ impl Node {
 /// Implements `Path::own_quantiles`.
 fn collect_quantiles(body: &[Node], quantiles: &mut [Option<(f64, f64)>]) {
     for node in body {
-        // A cache's own time is that of the look-up, without the steps that follow a miss.
+        // A cache's own time is the time of the look-up, without the steps that follow a miss.
         let at = |p: f64| match node {
             Node::Hit { delays, .. } => delays_at(1, delays, p),
             _ => node.at(p),

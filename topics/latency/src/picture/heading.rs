@@ -9,7 +9,7 @@ use crate::subjects::step;
 use draw::scene::Token;
 use sketch::{Area, Em, Key, Place, Size, Sketch, Style, Text};
 
-/// From this width on, the buttons of a step leave room for those of the whole request.
+/// From this width on, the buttons of a step leave room for the buttons of the whole request.
 const ALL_BUTTONS_FROM: Em = Em(55.0);
 
 fn has_buttons(frame: Frame) -> bool {

@@ -80,7 +80,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, journey: &Journey, frame: Frame) {
             let days = Squares::filling(icon.scaled(0.7), seconds / DAY);
             days.draw(sketch, passed / DAY, colour.into());
         } else {
-            // Years need height, so they also use the title's row if that is free.
+            // Years need height, so they also use the title's row if that row is free.
             let area = if room.x > title_ends { room.union(room.in_row(head)) } else { room };
             draw_years(sketch, area, passed / DAY, colour);
             if sketch.size != Size::Phone {

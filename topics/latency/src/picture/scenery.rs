@@ -151,7 +151,8 @@ fn draw_servers(sketch: &mut Sketch, area: Area, frame: Frame, leg: &Leg) -> Not
     let drawn_replicas = replicas.min(MOST_REPLICAS);
     let awaited = *copies.ns.get(copies.need - 1)?;
 
-    // A server is full at the slowest time, or at the budget if that is not far beyond.
+    // A server is full at the slowest time, or at the budget if the budget is not far beyond that
+    // time.
     let full_at = copies
         .ns
         .last()?
@@ -285,7 +286,7 @@ fn draw_chain(sketch: &mut Sketch, area: Area, frame: Frame, legs: &[&Leg]) -> N
             Place::inside(column.in_row(names)),
         );
 
-        // The note is about the last machine, so each replaces that of the one before.
+        // The note is about the last machine, so each machine's note replaces the one before.
         let mut target = if leg.depth > 0 { road.top_middle() } else { machine.top_middle() };
         let text = match leg.depth {
             0 if legs.len() == 1 && outcome.p99 > outcome.median => {

@@ -180,7 +180,7 @@ impl Trace<'_> {
         targets
     }
 
-    /// The x coordinate of the budget's line, if that is within the plot.
+    /// The x coordinate of the budget's line, if the line is within the plot.
     fn budget_x(&self) -> Option<f32> {
         let (ns, _) = self.frame.world.setup.path.budget?;
         if ns <= self.end { Some(self.x(ns)) } else { None }

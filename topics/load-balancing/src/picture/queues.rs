@@ -26,7 +26,7 @@ const MOST_JOBS_DRAWN: usize = 9;
 const GAP: f32 = 2.0;
 /// The share of its room that the largest request fills.
 pub const FILL: f32 = 0.88;
-/// The radius of a probe, as a share of that of the largest request.
+/// The radius of a probe, as a share of the largest request's radius.
 const PROBE: f32 = 0.6;
 
 /// The mark for the length of a queue at the last report.

@@ -45,7 +45,7 @@ impl Focus {
     }
 }
 
-/// The bands, from the top. Those of the tree begin right of the column `names`. A band that is not
+/// The bands, from the top. The tree's bands begin right of the column `names`. A band that is not
 /// shown is empty.
 #[derive(Clone, Copy)]
 pub struct Bands {

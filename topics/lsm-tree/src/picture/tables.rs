@@ -120,8 +120,8 @@ impl Picture<'_> {
         }
     }
 
-    /// In the close-up of a flush: arrows from the memtable to the new table and, if that has a
-    /// single entry, a line to the old entry that it shadows.
+    /// In the close-up of a flush: arrows from the memtable to the new table and, if the table has
+    /// a single entry, a line to the old entry that it shadows.
     fn draw_flush(&mut self) {
         let Some(table) = self.store.lsm.tables().first() else { return };
         if *self.detail != Detail::Flush(table.id) || self.bands.focus != Focus::Bottom {

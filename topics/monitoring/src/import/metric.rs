@@ -18,9 +18,9 @@ const FUNCTION: &str = "histogram_quantile(";
 #[derive(Default)]
 pub struct Set {
     pub labels: String,
-    /// Those of the last scrape, by rising bound.
+    /// The buckets of the last scrape, by rising bound.
     pub buckets: Vec<Bucket>,
-    /// Those of the scrape before, if there is one.
+    /// The buckets of the scrape before, if there is one.
     pub earlier: Vec<Bucket>,
     /// Each bound with the place of its count, in the order of the paste.
     places: Vec<(f64, Span)>,

@@ -131,7 +131,7 @@ fn read(text: &Text) -> Result<Reading, String> {
     }))
 }
 
-/// The name that the user has chosen, or else that of the first histogram that has counted
+/// The name that the user has chosen, or else the name of the first histogram that has counted
 /// something.
 fn choose_histogram(text: &Text) -> Result<&str, &'static str> {
     let mut names = Vec::new();

@@ -20,7 +20,7 @@ pub struct Series {
 }
 
 impl Series {
-    /// `second` must be later than that of the last sample.
+    /// `second` must be later than the last sample.
     pub fn push(&mut self, second: u32, value: u64) {
         let risen = self
             .samples

@@ -106,7 +106,8 @@ impl Picture<'_> {
         }
 
         let whole = during(bars, incident.begins, incident.ends());
-        // The name is above the bars, and also above the threshold if that would cross it.
+        // The name is above the bars, and also above the threshold if the threshold's line would
+        // cross it.
         let limit = plot.bottom() - plot.h * self.settings.threshold as f32 / highest;
         let top = if limit > whole.y - self.line_height() { limit.min(whole.y) } else { whole.y };
         let row = Area { y: top - self.line_height() - THIN, h: self.line_height(), ..plot };

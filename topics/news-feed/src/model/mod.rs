@@ -5,7 +5,7 @@
 //! but a post of a popular account needs many writes. The hybrid copies only the posts of accounts
 //! up to a threshold of followers, and merges the others on read.
 //!
-//! Whatever the design, a page equals that of the plain query once all copies are delivered,
+//! Whatever the design, a page equals the plain query's page once all copies are delivered,
 //! provided that stale copies are filtered out on read. [`Service`] has no clock and no queue:
 //! `publish` returns the users who need a copy, and the caller delivers those in any order with
 //! `copy`.

@@ -72,7 +72,7 @@ pub struct Service {
     /// For each account, whether its posts are copied into timelines.
     is_copied: Rc<[bool]>,
     timelines: CowVec<Option<Timeline>>,
-    /// Decides whose timelines are kept: those of the users who have read last.
+    /// Decides whose timelines are kept: they belong to the users who have read last.
     cache: Cache,
 }
 

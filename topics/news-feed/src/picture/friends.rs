@@ -41,7 +41,8 @@ const LINE_WIDTH_PX: f32 = 0.8;
 const FIRST_LINES_ALPHA: f32 = 170.0;
 const SECOND_LINES_ALPHA: f32 = 80.0;
 
-// Radii, as shares of the disc's. That of a user's dot is divided by the root of their number.
+// Radii, as shares of the disc's. The radius of a user's dot is divided by the root of their
+// number.
 const READER_RADIUS: f32 = 0.085;
 const FRIEND_RADIUS: f32 = 0.018;
 const USER_RADIUS: f32 = 0.3;

@@ -25,7 +25,7 @@ impl Picture<'_> {
         let world = self.world;
         let space = self.sketch.space;
 
-        // The start of the page that was loaded last, or on the first page that of the second.
+        // The start of the page that was loaded last, or on the first page the start of the second.
         let latest_later_page = world.pages.iter().skip(1).next_back();
         let start = latest_later_page.map(|loaded| loaded.start).or(world.next_start());
         let enough_posts = (world.pages.len() + 1) * PAGE + ROWS;

@@ -42,7 +42,7 @@ pub struct Drawn {
 }
 
 impl Drawn {
-    /// Where the wire of a post begins. That of a post which is not among the cells begins at the
+    /// Where the wire of a post begins. For a post that is not among the cells, it begins at the
     /// bottom.
     pub fn origin(&self, post: Post) -> Point {
         let cell = self.cells.iter().find(|(other, _)| *other == post);

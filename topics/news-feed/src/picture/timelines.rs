@@ -1,6 +1,6 @@
-//! The cache in the picture of fan-out. It has a stack of posts for each timeline: those of the
-//! followers A to K (the *lettered* ones) on the left, three dots for all others, and the reader's
-//! on the right.
+//! The cache in the picture of fan-out. It has a stack of posts for each timeline: the stacks of
+//! the followers A to K (the *lettered* ones) on the left, three dots for all others, and the
+//! reader's on the right.
 
 use super::Picture;
 use super::posts::{Drawn, Shade, cell, stack_in};

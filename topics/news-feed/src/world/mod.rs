@@ -323,7 +323,8 @@ impl World {
         }
     }
 
-    /// The newest post that is only in a user's first page, or only in that of the plain query.
+    /// The newest post that is only in a user's first page, or only in the plain query's first
+    /// page.
     pub fn wrong_post(&self, user: User) -> Option<Post> {
         let page = self.service.page(user, Start::Offset(0), PAGE).posts;
         let plain = self.service.plain(user, Start::Offset(0), PAGE);

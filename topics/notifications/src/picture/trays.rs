@@ -197,7 +197,8 @@ fn draw_gate(sketch: &mut Sketch, world: &World, free: usize, gate: Area) {
         Style::filled(Token::Card).outlined(Token::Pink, MEDIUM),
     );
 
-    // The title is a link above the seats if that fits, and otherwise a plain label beside them.
+    // The title is a link above the seats if it fits there, and otherwise a plain label beside
+    // them.
     let inner = gate.inset(sketch.space.small);
     let words = format!("cap: {seats} a minute");
     let link = sketch.link_button_area(inner.middle(), &words);

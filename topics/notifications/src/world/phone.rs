@@ -17,8 +17,8 @@ pub struct Code {
     pub job: JobId,
     pub asked: Micros,
     pub arrived: Option<Micros>,
-    /// How many jobs were before it when it joined our queue, and when it joined that of the
-    /// provider.
+    /// How many jobs were before it when it joined our queue, and when it joined the provider's
+    /// queue.
     pub behind_in_queue: u32,
     pub behind_at_provider: u32,
     /// Whether the provider has refused it because of its limit.

@@ -1,5 +1,5 @@
 //! Reed–Solomon over GF(256). The bytes at one position of all shards are values of one polynomial,
-//! so any `data` of them determine the others. The field and the points are those of zfec.
+//! so any `data` of them determine the others. The field and the points are the same as in zfec.
 
 /// x⁸ + x⁴ + x³ + x² + 1.
 const FIELD_POLYNOMIAL: u16 = 0x11d;

@@ -131,7 +131,8 @@ pub fn draw(sketch: &mut Sketch, room: Area, moment: &Moment<Store>, view: &View
     has_note.then_some(result.bottom_middle())
 }
 
-/// Names the two lines that each rack has: the checksum that was saved, and that of its bytes now.
+/// Names the two lines that each rack has: the checksum that was saved, and the checksum of its
+/// bytes now.
 fn draw_checksum_legend(sketch: &mut Sketch, side: Area, heading: Text) {
     let [saved, now] = checksum_lines(sketch, side);
     let above = Area::between(side.top_left(), saved.top_right());

@@ -34,7 +34,7 @@ impl Store {
         self.is_deleted && !self.settings.keeps_versions
     }
 
-    /// The space that is set aside for the photo, including that of shards which await their
+    /// The space that is set aside for the photo, including the space for shards that await their
     /// rebuild.
     pub fn space_mb(&self) -> u32 {
         if self.is_deleted_for_good() {

@@ -108,7 +108,7 @@ pub fn draw(sketch: &mut Sketch, replay: &Replay) {
     draw_bulkhead_and_note(sketch, replay, grid, usage);
 }
 
-/// The note says what limits the threads. If that is a bulkhead, its wall is drawn too.
+/// The note says what limits the threads. If a bulkhead does, its wall is drawn too.
 fn draw_bulkhead_and_note(sketch: &mut Sketch, replay: &Replay, grid: Area, usage: Usage) {
     let Usage { for_a, for_b, total } = usage;
     let limit = replay.world.option("control", Key::Pool) as usize;

@@ -69,7 +69,8 @@ pub type AcceptorId = u8;
 /// The index of a proposer, from 0.
 pub type ProposerId = u8;
 
-/// The number of a ballot, from 1. The proposers own the numbers in turn, so no two use the same.
+/// The number of a ballot, from 1. The proposers own the numbers in turn, so no two use the same
+/// number.
 pub type Ballot = u16;
 /// Lower than every real ballot.
 pub const NO_BALLOT: Ballot = 0;
@@ -129,8 +130,8 @@ pub enum Rule {
     KeepPromises,
     /// A proposer proposes a value that the promises report, instead of its own.
     AdoptReportedValue,
-    /// Of several reported votes, that of the highest ballot counts. Without this rule, the first
-    /// one does.
+    /// Of several reported votes, the vote of the highest ballot counts. Without this rule, the
+    /// first one does.
     PreferHighestBallot,
     /// An acceptor that votes in a ballot also promises that ballot.
     VoteIsPromise,

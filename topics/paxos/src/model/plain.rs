@@ -1,8 +1,8 @@
 //! Plain votes: the obvious ways to agree, which all fail. Buyers ask servers to vote on who gets
 //! the only ticket, and a buyer with the votes of a majority gets it.
 //!
-//! Buyers take the place of proposers, and servers that of acceptors. They borrow the messages of
-//! Paxos, so that the same simulated network can carry them:
+//! Buyers take the place of proposers, and servers the place of acceptors. They borrow the messages
+//! of Paxos, so that the same simulated network can carry them:
 //!
 //! | Message | Meaning here |
 //! | --- | --- |

@@ -32,7 +32,7 @@ pub struct BallotHistory {
     pub late_voters: AcceptorSet,
     /// The acceptors that have lost their disk since they took part.
     pub forgotten_by: AcceptorSet,
-    /// Those of them that had voted by then.
+    /// The ones among them that had voted by then.
     pub lost_votes: AcceptorSet,
 }
 

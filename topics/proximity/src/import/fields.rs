@@ -188,7 +188,7 @@ fn settle_axes(sample: &Sample, picker: &mut Picker) -> Result<Source, &'static 
     if chosen[0] == chosen[1] {
         return Err(SAME_FIELD);
     }
-    // Overpass gives a node its own position, and a way that of its centre.
+    // Overpass gives a node its own position, and a way the position of its centre.
     let overpass = [["lat", "lon"], ["center.lat", "center.lon"]]
         .map(|pair| pair.map(|name| Place::Member(name.into())));
     let others = if overpass.contains(&chosen) { overpass.to_vec() } else { Vec::new() };

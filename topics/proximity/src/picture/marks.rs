@@ -6,7 +6,7 @@ use draw::scene::Token;
 use sketch::sizes::{HAIRLINE, THIN};
 use sketch::{Path, Point, Sketch, Style, faded, hue};
 
-/// The sizes of the marks, as multiples of that of a place that was read.
+/// The sizes of the marks, as multiples of the size of a place that was read.
 const UNREAD: f32 = 0.8;
 const HOLE: f32 = 0.58;
 const FOUND: f32 = 1.2;

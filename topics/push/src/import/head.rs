@@ -33,7 +33,7 @@ pub struct Head {
     place: Place,
     pub method: Option<&'static str>,
     pub status: Option<u16>,
-    /// The status of an earlier response in the paste, if that was an error.
+    /// The status of an earlier response in the paste, if that status was an error.
     pub earlier_error: Option<u16>,
     pub request: Headers,
     pub response: Headers,

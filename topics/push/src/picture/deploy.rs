@@ -181,7 +181,7 @@ fn draw_tries(sketch: &mut Sketch, deploy: &Deploy, since: Option<Ms>, area: Are
 
     let tries = since.map(|since| deploy.herd.per_second(since)).unwrap_or_default();
     let columns = tries.len().max(LEAST_SECONDS);
-    // The scale is that of the whole deploy, so that it stays still while the bars come.
+    // The scale fits the whole deploy, so that it stays still while the bars come.
     let whole = deploy.herd.per_second(deploy.herd.all_back());
     let highest = whole.iter().map(|tries| tries.accepted + tries.refused).fold(capacity, u32::max);
     let height = |count: u32| plot.h * count as f32 / highest as f32;

@@ -168,7 +168,7 @@ fn draw_server(sketch: &mut Sketch, area: Area, number: u32, place: Place) {
     sketch.label(Text::name(&name).small(), place);
 }
 
-/// A phone with those of the latest messages for which `look_of` gives a look.
+/// A phone with the latest messages. A message is left out if `look_of` gives it no look.
 fn draw_chat(
     sketch: &mut Sketch,
     area: Area,

@@ -1,7 +1,7 @@
 //! What becomes of a message whose delivery fails: it goes back into the queue, is lost, or becomes
 //! a *dead letter*, which is set aside in a queue of its own.
 //!
-//! `index` is always that of a subscriber's queue. A request's `tag` is the worker that had it
+//! `index` always identifies a subscriber's queue. A request's `tag` is the worker that had it
 //! last.
 
 use super::Broker;

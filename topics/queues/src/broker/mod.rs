@@ -6,7 +6,7 @@
 //! acknowledged, takes effect twice.
 //!
 //! A message is a `flow::Request`, whose `tag` is the worker that it was last delivered to. `flow`
-//! calls a worker a *station*, and a queue a *gate*. `index` is always that of a queue.
+//! calls a worker a *station*, and a queue a *gate*. `index` always identifies a queue.
 
 mod failures;
 mod length_limit;

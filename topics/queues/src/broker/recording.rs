@@ -25,7 +25,7 @@ impl Broker {
         self.records.report(Incident { at: system.now, mishap, queue, request });
     }
 
-    /// Records a worker's health, and its job if that is new.
+    /// Records a worker's health, and its job if the job is new.
     fn record_worker(&mut self, system: &System, worker: usize) {
         let station = &system.stations[worker];
         let log = &mut self.records.workers[worker];

@@ -48,7 +48,7 @@ enum AckState {
     SentAt(Micros),
 }
 
-/// A worker's latest successful job and the state of its ack, if that is still worth showing.
+/// A worker's latest successful job and the state of its ack, if they are still worth showing.
 fn latest_ack<'a>(moment: Moment, log: &'a WorkerLog) -> Option<(&'a Attempt, AckState)> {
     let attempt =
         log.attempts.iter().rev().find(|attempt| attempt.ending.is_some_and(Ending::is_success))?;

@@ -74,7 +74,8 @@ fn holds_number(sketch: &Sketch, height: f32, id: u32) -> bool {
     height > sketch.em && sketch.width_of(&Text::name(&short_number(id)).small()) < ASPECT * height
 }
 
-/// Draws an envelope of this height, with the message's number if that fits. Returns its area.
+/// Draws an envelope of this height, with the message's number if the number fits. Returns its
+/// area.
 pub fn draw(sketch: &mut Sketch, at: Point, height: f32, look: Look, id: u32) -> Area {
     /// A lower envelope gives the room of its flap to the number.
     const MIN_HEIGHT_WITH_FLAP_AND_NUMBER: Em = Em(1.6);

@@ -118,8 +118,8 @@ pub fn choose(
         .or_else(|| about_ghosts(&first))
 }
 
-/// The note for the user's latest action. `None` if that caused a mishap at once, whose note says
-/// more.
+/// The note for the user's latest action. `None` if the action caused a mishap at once, whose note
+/// says more.
 pub fn about_action(
     sketch: &Sketch,
     moment: Moment,

@@ -18,8 +18,8 @@ const NO_ROWS: &str = "No delays were found: this text has no rows.";
 const HISTOGRAM: &str =
     "Each row counts several delays, as in a histogram; paste a list of single delays, one a line.";
 
-/// Guesses the field with the delays. If that would be a bare number in a sentence, or a timeout,
-/// the user is asked instead.
+/// Guesses the field with the delays. If the guess would be a bare number in a sentence, or a
+/// timeout, the user is asked instead.
 pub fn evident_delay<'s>(sample: &'s Sample, lines: &[&str]) -> Guess<Option<&'s Field>> {
     let guess = find::delay(sample);
     let Some(field) = guess.value else { return guess };

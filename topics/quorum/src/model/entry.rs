@@ -30,8 +30,7 @@ pub struct Entry {
     /// counter for each coordinator cannot say.
     ///
     /// A counter in a vector includes all earlier writes through its node. A coordinator must
-    /// therefore send each write together with those of its earlier writes that nothing has
-    /// replaced.
+    /// therefore send each write together with all its earlier writes that nothing has replaced.
     pub dot: Option<Dot>,
     /// A tombstone says that the key was deleted. It replaces older entries as a value would.
     pub is_tombstone: bool,

@@ -113,8 +113,8 @@ impl Observer {
 }
 
 impl Protocol {
-    /// Called after each event of an operation. If that was the last event of a random operation,
-    /// the operation joins the latest `KEPT_OPS`, and the oldest of those is dropped.
+    /// Called after each event of an operation. If it was the last event of a random operation, the
+    /// operation joins the latest `KEPT_OPS`, and the oldest of those is dropped.
     pub(crate) fn drop_old_operations(&mut self, id: OpId) {
         let Some(op) = self.live_op(id) else { return };
         let is_over = op.completed.is_some() && op.pending_events == 0;

@@ -227,8 +227,8 @@ pub fn draw_witnesses(sketch: &mut Sketch, shown: &Shown, layout: &Layout) {
     }
 }
 
-/// Draws a client with its name, which goes into `name_row`, or under the figure if that is empty.
-/// Returns the area of the figure.
+/// Draws a client with its name, which goes into `name_row`, or under the figure if `name_row` is
+/// empty. Returns the area of the figure.
 fn draw_person(
     sketch: &mut Sketch,
     shown: &Shown,

@@ -70,8 +70,8 @@ pub struct Desk<'a> {
     /// Whether the card's title is just “Write” or “Read”, which also explains the quorum's colour.
     pub is_brief: bool,
     pub person: Area,
-    /// A row outside a narrow desk for its client's name. If that is empty, it is drawn under the
-    /// client.
+    /// A row outside a narrow desk for its client's name. If the row is empty, the name is drawn
+    /// under the client.
     pub name_row: Area,
     pub line: Area,
     pub card: Area,

@@ -281,8 +281,8 @@ impl<'a> Shown<'a> {
         if value >= newest { Look::Solid(Token::Orange) } else { Look::Plain }
     }
 
-    /// The nodes to draw, from left to right. Those of a data centre are next to each other, and
-    /// within it those on one side of a partition.
+    /// The nodes to draw, from left to right. The nodes of a data centre are next to each other,
+    /// and within it so are the nodes on one side of a partition.
     pub fn nodes(&self) -> Vec<NodeId> {
         let world = self.world;
         let mut set = self.nodes_with_data() | self.notable_nodes();

@@ -18,7 +18,7 @@ const LARGE_LAG: u64 = 1_000;
 
 #[derive(Clone)]
 pub struct Member {
-    /// How findings call the member: its endpoint, unless several members have the same.
+    /// How findings call the member: its endpoint, unless several members have the same endpoint.
     pub name: String,
     /// `None` if the user has masked it.
     pub id: Option<u64>,
@@ -91,7 +91,7 @@ impl Member {
     }
 
     /// Whether two rows come from one member. An id alone does not prove that: all servers that
-    /// were started alone with the default settings have the same.
+    /// were started alone with the default settings have the same id.
     pub fn is_same_member(&self, other: &Member) -> bool {
         let agree_on = |column| self.row.cell(column).text == other.row.cell(column).text;
         let has_same_role =

@@ -33,7 +33,7 @@ pub const IMPORTS: &[Import] = &[Import {
     read,
 }];
 
-/// How sure it is that a paste is meant for this importer, and not for that of another topic.
+/// How sure it is that a paste is meant for this importer, and not for another topic's importer.
 fn fit(text: &str) -> Fit {
     let contains_any = |markers: [&str; 4]| markers.iter().any(|marker| text.contains(marker));
     let is_status = contains_any(["RAFT TERM", NO_ANSWER, "\"raftTerm\"", "\"RaftTerm\" :"])

@@ -31,7 +31,7 @@ const ALARM_MESSAGES: [(&str, &str); 2] =
 pub struct Status {
     /// The members that have answered in the last run.
     pub members: Vec<Member>,
-    /// Those of the run before, if there is one.
+    /// The members in the run before, if there is one.
     pub previous_run: Vec<Member>,
     /// Further endpoints of members that have answered already.
     pub aliases: Vec<Member>,

@@ -100,7 +100,7 @@ pub fn draw(sketch: &mut Sketch, frame: &Frame, id: NodeId, server: &Server) -> 
     Point { y: top.y.min(block.y - sketch.space.tiny), ..top }
 }
 
-/// Returns the area of the whole badge, and that of each line. A line that is left out gets an
+/// Returns the area of the whole badge, and the area of each line. A line that is left out gets an
 /// empty area. `top` is the point just above the server and its crown.
 fn lay_out(
     sketch: &Sketch,
@@ -242,7 +242,8 @@ pub fn fault_text(fault: Condition) -> Text {
     text.small().ink(Token::Red)
 }
 
-/// The servers that have confirmed a leader for its latest waiting read, if that needs them to.
+/// The servers that have confirmed a leader for its latest waiting read, if the read needs
+/// confirming.
 fn read_confirmers(frame: &Frame, leader: &Server) -> Option<Servers> {
     let read = frame.world.record.read(leader.reads.last()?.number)?;
     let LeadershipProof::Round(round) = read.proof else { return None };

@@ -18,7 +18,7 @@ use sim::{MS, Micros};
 use sketch::sizes::MARK_ARM;
 use sketch::{Area, Curve, Em, Look, Place, Point, Sketch, Text};
 
-/// How many of the latest writes and reads are searched for those of one client.
+/// How many of the latest writes and reads are searched for one client's requests.
 const SEARCH_DEPTH: usize = 8;
 /// How long the arrow of an acknowledgement stays after its arrival.
 const ACK_LINGERS: Micros = 60 * MS;
@@ -169,7 +169,7 @@ fn route(layout: &Layout, client: usize, server: NodeId) -> Curve {
     }
 }
 
-/// Draws the arrow of each client's latest request, or that of its answer.
+/// Draws the arrow of each client's latest request, or the arrow of its answer.
 pub fn draw_requests(sketch: &mut Sketch, frame: &Frame) {
     if !frame.shown.clients {
         return;

@@ -161,7 +161,7 @@ fn on_unit_circle(server: usize, servers: usize) -> Point {
 fn ring(sketch: &Sketch, room: Area, servers: usize, shown: Shown) -> Layout {
     /// A client's size, as a share of the room's height.
     const CLIENT_SHARE: f32 = 0.08;
-    /// The servers' radii together, with those of `SPARE_SERVERS` more, take this share of the
+    /// The servers' radii together, with the radii of `SPARE_SERVERS` more, take this share of the
     /// network's shorter side.
     const RADII_SHARE: f32 = 0.62;
     const SPARE_SERVERS: f32 = 1.8;

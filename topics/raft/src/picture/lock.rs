@@ -16,7 +16,7 @@ use draw::scene::Token;
 use sketch::sizes::{BADGE_RADIUS, LINE_HEIGHT, MARK_ARM, MEDIUM, THICK, THIN};
 use sketch::{Area, Em, Look, Path, Place, Point, Sketch, Style, Text, Track, WIRE};
 
-/// The colours of the clients differ from those of the first terms.
+/// The colours of the clients differ from the colours of the first terms.
 pub const CLIENT_COLOURS: [Token; 2] = [sketch::hue(2), sketch::hue(3)];
 /// In less height, a client's name and state share one line.
 const MIN_HEIGHT_FOR_TWO_LINES: Em = Em(13.0);

@@ -88,8 +88,8 @@ pub fn draw(sketch: &mut Sketch, frame: &Frame) -> Option<Point> {
     leaderless_period
 }
 
-/// Shades the latest period without a leader, unless that is the start of the run, or too short to
-/// be noticed. Returns the top of its label.
+/// Shades the latest period without a leader, unless the period is at the start of the run, or too
+/// short to be noticed. Returns the top of its label.
 fn draw_leaderless_period(
     sketch: &mut Sketch,
     frame: &Frame,

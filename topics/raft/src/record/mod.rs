@@ -223,7 +223,7 @@ fn observe_step(world: &mut World, id: NodeId, before: &PreviousServerState) {
     }
 }
 
-/// Begins or ends a period without a leader, if that has changed.
+/// Begins a period without a leader when the leader is lost, and ends it when there is one again.
 fn track_leaderless_time(world: &mut World) {
     let has_leader = leader(world).is_some();
     let record = &mut world.record;

@@ -259,7 +259,7 @@ fn draw_window_edges(sketch: &mut Sketch, scale: TimeScale, lane: &Lane) {
     }
 }
 
-/// Marks the time of `Retry-After`, if the only refusals are those of one burst and clients wait.
+/// Marks the time of `Retry-After`, if the only refusals belong to one burst and clients wait.
 fn draw_retry_wait(sketch: &mut Sketch, scale: TimeScale, lane: &Lane, track: &trail::Track) {
     if lane.topic.settings.reaction != Reaction::Wait
         || track.refused.since(scale.from).count() != 1

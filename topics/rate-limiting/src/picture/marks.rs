@@ -11,7 +11,7 @@ use sketch::{Area, Em, Path, Place, Point, Sketch, Style, Text, WIRE};
 pub const TOKEN_COLOUR: Token = TOKENS.colour;
 /// Above this number, places are not drawn one by one.
 pub const MOST_PLACES: usize = 60;
-/// From the middle of a place to that of the next, in radii.
+/// From the middle of a place to the middle of the next, in radii.
 const PITCH: f32 = 2.4;
 
 /// Orange, green and red are left out, because they mean tokens, passed requests and refused

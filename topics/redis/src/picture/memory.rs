@@ -58,7 +58,8 @@ pub fn draw_packing(sketch: &mut Sketch, body: Area, console: &Console, set: &So
     draw_sizes(sketch, bars, console, set);
 }
 
-/// A bar for the set's bytes now, below one for its size before the last command if that differs.
+/// A bar for the set's bytes now, below one for its size before the last command if the two sizes
+/// differ.
 fn draw_sizes(sketch: &mut Sketch, bars: Area, console: &Console, set: &SortedSet) {
     let now = (set.list.count(), set.memory(&console.key));
     let mut sizes = Vec::new();

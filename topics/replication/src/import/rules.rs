@@ -198,7 +198,7 @@ fn between_results(view: &View) -> Option<Finding> {
     }
 
     let changes = some_of(view.standbys.iter().filter_map(|now| {
-        // A standby is compared only if exactly one earlier row can be the same.
+        // A standby is compared only if exactly one earlier row can be the same standby.
         let [before] = earlier.get(&now.identity())?[..] else { return None };
         worsening(before, now)
     }));

@@ -45,8 +45,8 @@ pub fn settings(standbys: &[Standby]) -> Vec<(&'static str, String)> {
         ),
     ];
 
-    // The run has one speed for all followers: that of the standby which decides how long a commit
-    // takes.
+    // The run has one speed for all followers: the speed of the standby that decides how long a
+    // commit takes.
     let slowest_sync = sync
         .into_iter()
         .filter(|standby| standby.flush_lag.is_some())

@@ -43,7 +43,7 @@ pub struct Standby {
     pub write_lag: Option<Micros>,
     pub flush_lag: Option<Micros>,
     pub replay_lag: Option<Micros>,
-    /// Positions in the log. A query may have added that of the primary.
+    /// Positions in the log. A query may have added the primary's position.
     pub primary: Option<u64>,
     pub sent: Option<u64>,
     pub flushed: Option<u64>,

@@ -59,9 +59,9 @@ fn is_view(table: &Table) -> bool {
 }
 
 pub struct View {
-    /// Those of the last result.
+    /// The standbys in the last result.
     pub standbys: Vec<Standby>,
-    /// Those of the result before, if there is one.
+    /// The standbys in the result before, if there is one.
     pub earlier: Vec<Standby>,
     pub has_backups: bool,
 }

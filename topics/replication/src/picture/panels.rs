@@ -154,7 +154,7 @@ fn legs(stage: &Stage, value: u32, write: &Write) -> Vec<Leg> {
         first_time(&|sample| have(sample) >= world.settings.confirmations)
     };
 
-    // Each stage has a name, a look, and its end if that has come.
+    // Each stage has a name, a look, and its end if it has ended.
     let message = Look::Plain;
     let disk = Look::Tinted(Token::Blue);
     let mut stages =

@@ -176,7 +176,8 @@ fn turned_away(lane: Lane) -> Option<(String, Token)> {
         return None;
     }
 
-    // A fresh refusal names its attempt, if that has a label. Otherwise the refusals are counted.
+    // A fresh refusal names its attempt, if the attempt has a label. Otherwise the refusals are
+    // counted.
     let label = if is_recent {
         blocked.latest.back().and_then(|request| lane.label(request))
     } else {

@@ -139,7 +139,7 @@ pub fn draw(sketch: &mut Sketch, pipe: Pipe, lane: Lane, server: usize) -> (Poin
     attempts::draw(sketch, lane, &places(pipe, &packing, lane, server), packing.radius);
     let settings = &lane.calls.settings;
 
-    // A mark at the lower of the queue's limits, if that is within the pipe.
+    // A mark at the lower of the queue's limits, if that limit is within the pipe.
     let shedding_limit = settings.sheds_load().then_some(settings.queue_limit);
     let memory_limit = (settings.fatal_queue_length > 0).then_some(settings.fatal_queue_length);
     let limit = shedding_limit.into_iter().chain(memory_limit).min();

@@ -24,7 +24,7 @@ type CallPath = [u8; MOST_LAYERS];
 /// Where the calls are drawn. Level 0 is the request, and the last level has the calls to the
 /// server.
 struct Tree {
-    /// From the middle of the first band to that of the last.
+    /// From the middle of the first band to the middle of the last.
     area: Area,
     levels: usize,
     /// The most attempts that one caller makes.

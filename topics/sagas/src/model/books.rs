@@ -82,7 +82,7 @@ impl Book {
     }
 
     /// Commits a request. With idempotency keys, a repeated request gets its first outcome, even if
-    /// that was a refusal.
+    /// that outcome was a refusal.
     pub(super) fn commit(&mut self, order: u32, outcome: Outcome, rules: Rules) -> Line {
         let line = self.line_for(order, outcome, rules);
         self.lines.push(line);

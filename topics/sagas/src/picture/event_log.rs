@@ -45,7 +45,7 @@ impl Cells {
     }
 }
 
-/// `position` is that of the projector, which glides from one event to the next.
+/// `position` places the projector, which glides from one event to the next.
 pub fn draw(sketch: &mut Sketch, log: &EventLog, position: f32) {
     let [parts, band] =
         sketch.stage().rows(sketch.space.medium, [Track::rest(), sketch.note_row(1)]);
@@ -155,7 +155,7 @@ fn draw_balances(sketch: &mut Sketch, area: Area, cells: Cells, log: &EventLog, 
         } else {
             Text::soft(&words).optional()
         };
-        // The label moves above the read model's line if that would cross it.
+        // The label moves above the read model's line if the line would cross it.
         let is_crossed =
             index >= log.position as usize && (bar.y - line_height..bar.y).contains(&level);
         let anchor = if is_crossed { Area { y: level, ..end } } else { bar };

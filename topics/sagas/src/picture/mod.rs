@@ -77,7 +77,7 @@ fn machine_look(is_down: bool) -> Look {
     if is_down { Look::Down } else { Look::Plain }
 }
 
-/// The label "down" or "restarted" for a component. It is empty if that has never crashed.
+/// The label "down" or "restarted" for a component. It is empty if the component has never crashed.
 fn crash_mark(downtime: Downtime) -> Text {
     let word = if !downtime.has_crashed {
         ""

@@ -92,7 +92,7 @@ fn gear_in(column: Area, side: f32) -> Area {
     Area::around(column.point(lerp(0.5 - OFF_CENTRE, 0.5 + OFF_CENTRE, side), 0.5), size, size)
 }
 
-/// A process as a gear, under its name or, if that does not fit, its short name.
+/// A process as a gear, under its name or, if the name does not fit, its short name.
 fn draw_gear(
     sketch: &mut Sketch,
     gear: Area,

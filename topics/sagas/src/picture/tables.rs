@@ -55,8 +55,8 @@ pub fn draw(sketch: &mut Sketch, area: Area, outbox: &Outbox) {
     }
 }
 
-/// A cylinder with its name on its lid, which is flatter than that of `Sketch::database`. Returns
-/// the room in it.
+/// A cylinder with its name on its lid, which is flatter than the lid of `Sketch::database`.
+/// Returns the room in it.
 pub fn draw_cylinder(
     sketch: &mut Sketch,
     area: Area,

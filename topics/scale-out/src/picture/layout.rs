@@ -97,8 +97,8 @@ pub struct Layout {
     pub ocean: Area,
     pub continent: Area,
     pub limits: Area,
-    /// The size of streams and signs in pixels: about that of the text on a desk, and less where
-    /// room is short.
+    /// The size of streams and signs in pixels: about the size of the text on a desk, and less
+    /// where room is short.
     pub unit: f32,
 }
 

@@ -132,8 +132,8 @@ pub fn best(hits: &[Hit], most: usize) -> Vec<&Hit> {
     best
 }
 
-/// Scores the matches of a query. The segments must be in the order of their documents, with those
-/// of a shard next to each other.
+/// Scores the matches of a query. The segments must be in the order of their documents, with the
+/// segments of a shard next to each other.
 pub fn search(query: &Query, segments: &[&Segment], options: &Options) -> Outcome {
     let overall = (!options.counts_per_shard).then(|| Counts::of(query, segments));
     let mut outcome = Outcome::default();

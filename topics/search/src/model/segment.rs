@@ -54,8 +54,8 @@ impl Segment {
         }
     }
 
-    /// The list of a word. That of a prefix is the union of the lists of all terms that begin with
-    /// it.
+    /// The list of a word. The list of a prefix is the union of the lists of all terms that begin
+    /// with it.
     pub fn list(&self, word: &Word) -> Cow<'_, [Posting]> {
         if !word.is_prefix {
             return self.lists.get(&word.term).map_or(&[][..], Vec::as_slice).into();

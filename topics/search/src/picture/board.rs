@@ -246,7 +246,7 @@ impl Board {
         draw_tab(sketch, tag, term, colour);
     }
 
-    /// Postings in one style. Those of deleted documents are red.
+    /// Postings in one style. Postings of deleted documents are red.
     pub fn draw_postings(
         &self,
         sketch: &mut Sketch,

@@ -37,7 +37,7 @@ pub fn draw(
         track.row(index / columns, lines).column(index % columns, columns).point(0.5, 0.75)
     };
 
-    // The longest lists come first, with small beads, so that those of rarer terms lie on top.
+    // The longest lists come first, with small beads, so that the beads of rarer terms lie on top.
     let longest = search.lists.iter().map(Vec::len).max().unwrap_or(0);
     for is_longest in [true, false] {
         for (row, (list, word)) in search.lists.iter().zip(&search.query.words).enumerate() {

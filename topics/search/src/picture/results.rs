@@ -108,8 +108,8 @@ fn repeats(engine: &Engine, search: &Search, hit: &Hit) -> usize {
     engine.tokens_of(hit.document).iter().filter(|token| word.fits(&token.term)).count()
 }
 
-/// Draws a score as a tower, with a slice for each of the `repeats` of a word. The scale is that of
-/// the final results, so that a tower keeps its height during the search.
+/// Draws a score as a tower, with a slice for each of the `repeats` of a word. The scale fits the
+/// final results, so that a tower keeps its height during the search.
 fn draw_tower(sketch: &mut Sketch, room: Area, search: &Search, hit: &Hit, repeats: usize) {
     /// Scores near 0 stay low.
     const LEAST_FULL_SCORE: f64 = 0.5;

@@ -1,9 +1,9 @@
 //! Follows a path through the rewrites and locations of a paste, to a service or a file.
 //!
 //! nginx first runs the server's `rewrite` and `return` directives, then chooses a `location` block
-//! (a `Route`), and runs those of that block. A rewrite there *restarts* the choice with the new
-//! path, unless it has the flag `break`. At last `proxy_pass` sends the request to a service, or
-//! `root` or `alias` maps it to a file. `directive.word(0)` is a directive's name.
+//! (a `Route`), and runs that block's directives. A rewrite there *restarts* the choice with the
+//! new path, unless it has the flag `break`. At last `proxy_pass` sends the request to a service,
+//! or `root` or `alias` maps it to a file. `directive.word(0)` is a directive's name.
 
 use super::pattern::{compile, expand};
 use super::site::{Route, Site, shown};

@@ -2,7 +2,7 @@
 //!
 //! An exact match (`=`) wins at once. Otherwise nginx finds the longest matching prefix, and then
 //! tries the regular expressions (`~`, `~*`) in the order of the file. The first that matches wins
-//! over the prefix, unless that has `^~`.
+//! over the prefix, unless the prefix has `^~`.
 
 use regex_lite::RegexBuilder;
 

@@ -113,7 +113,7 @@ pub fn sample_path(block: &Location) -> Option<String> {
     check_path(&path).is_ok().then_some(path)
 }
 
-/// Those of blocks with a `proxy_pass` come first.
+/// The paths of blocks with a `proxy_pass` come first.
 pub fn sample_paths(blocks: &[Location]) -> impl Iterator<Item = String> {
     let passing = blocks.iter().filter(|block| block.proxy_pass.is_some());
     let others = blocks.iter().filter(|block| block.proxy_pass.is_none());

@@ -63,7 +63,8 @@ pub struct Release {
     pub alarm_at: Option<Micros>,
     pub most_running: usize,
     split: Split,
-    /// Counts the requests outside a trial or to version 1, and those of a trial to version 2.
+    /// Counts the requests outside a trial or to version 1, and the requests of a trial to version
+    /// 2.
     turns: [u32; 2],
 }
 

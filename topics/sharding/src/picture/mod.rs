@@ -1,6 +1,6 @@
 //! The picture: the router's map of the keys at the top, the machines with their shards at the
 //! bottom, and requests on the wires between them. Each row is a dot in its shard, and on a wide
-//! screen also above its key. Its colour is that of the machine.
+//! screen also above its key. It has the colour of its machine.
 
 mod activity;
 mod dragging;

@@ -71,7 +71,7 @@ impl Experiment {
         Some(match self.union {
             Union::Apart => Reading { estimate: sum, promised: None, ..reading },
             Union::Merged => reading,
-            // The items on both servers are those of A plus those of B, less the merged count.
+            // The items on both servers are A's items plus B's items, less the merged count.
             Union::Intersected => Reading {
                 estimate: sum - reading.estimate,
                 truth: true_sum - reading.truth,

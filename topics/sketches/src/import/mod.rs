@@ -151,7 +151,7 @@ impl List {
         Ok(())
     }
 
-    /// An item without a time takes that of the next item with one, or else of the last.
+    /// An item without a time takes the time of the next item with one, or else of the last.
     fn into_stream(mut self) -> Stream {
         if let Some(last) = self.times.last().copied() {
             self.times.resize(self.ids.len(), last);

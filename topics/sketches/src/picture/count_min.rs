@@ -1,6 +1,6 @@
 //! Draws a count-min sketch as rows of counters. A line (the "thread") leads from the followed item
 //! through its counter in each row. Beside the rows, a bar splits each of these counters into the
-//! item's own share and that of other items. The top-k list is below.
+//! item's own share and the share of other items. The top-k list is below.
 
 use super::parts::{BAR_CORNER, MIN_BOX_WIDTH, QUIET, Thinned, between_levels, thread};
 use super::{FOLLOWED, Note, OTHERS, Stage};

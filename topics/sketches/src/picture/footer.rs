@@ -1,6 +1,6 @@
 //! Up to three panels under the sketch: a gauge with the estimate, the true value and the range
-//! that theory promises; a chart of the error so far; and the memory beside that of an exact
-//! answer.
+//! that theory promises; a chart of the error so far; and the memory beside the memory that an
+//! exact answer needs.
 
 use super::parts::QUIET;
 use super::{Extra, FOLLOWED, GAUGE, OTHERS, Stage};
@@ -124,7 +124,7 @@ fn gauge(experiment: &Experiment) -> Option<Gauge> {
 
 impl Gauge {
     /// The values at the two ends of the scale. A narrow promise is enlarged, so it begins at 0
-    /// only if that is near.
+    /// only if 0 is near.
     fn scale(&self) -> Range<f64> {
         const MARGIN_SHARE: f64 = 0.25;
         const MIN_RANGE: f64 = 1e-3;

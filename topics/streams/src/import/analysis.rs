@@ -123,7 +123,7 @@ impl Log {
         let worst = self.events[self.worst()];
         let size = window_size(events, &self.delays);
 
-        // Start one window before that of the worst event, but not before the log does.
+        // Start one window before the worst event's window, but not before the log does.
         let first_window = events.iter().map(|event| event.happened / size).min().unwrap_or(0);
         let start = (worst.happened / size - 1).max(first_window) * size;
         let within: Vec<_> = events

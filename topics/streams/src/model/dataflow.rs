@@ -188,7 +188,8 @@ impl Dataflow {
         if is_checkpoint_due { Some(self.begin_checkpoint()) } else { None }
     }
 
-    /// Moves the next view of a partition into the channel to its worker, unless that is full.
+    /// Moves the next view of a partition into the channel to its worker, unless the channel is
+    /// full.
     fn read(&mut self, partition: usize) {
         let position = self.positions[partition];
         let Some(&video) = self.appended(partition).get(position as usize) else { return };

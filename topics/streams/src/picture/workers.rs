@@ -249,7 +249,7 @@ impl Picture<'_> {
         let area = self.database;
         add_subject(self.sketch, area, DATABASE);
 
-        // A flatter lid than that of `Sketch::database` leaves room for the first row.
+        // The lid is flatter than in `Sketch::database`, which leaves room for the first row.
         let lid = area.top_part(area.h / 18.0);
         let body =
             Path::default().arc(lid, -0.25, 0.25).arc(area.bottom_part(lid.h), 0.25, 0.75).close();

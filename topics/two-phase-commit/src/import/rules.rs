@@ -1,5 +1,6 @@
 //! The rules that diagnose a paste of `pg_prepared_xacts`. People paste it because something waits
-//! for a lock that no session holds: that of an *orphan*, a prepared transaction that nobody ends.
+//! for a lock that no session holds: the lock of an *orphan*, a prepared transaction that nobody
+//! ends.
 
 use super::view::View;
 use explainer::own_data::{Finding, Rule};

@@ -20,7 +20,7 @@ pub struct Transaction {
 }
 
 pub struct View {
-    /// Those of all results, the oldest first.
+    /// The transactions in all results, the oldest first.
     pub transactions: Vec<Transaction>,
     pub results: Vec<Table>,
     /// Where rows are missing or unreadable.

@@ -16,7 +16,7 @@ impl Client {
             return;
         }
         match input {
-            // The primary row is locked first, and the others only when that has succeeded.
+            // The primary row is locked first, and the others only when its lock is held.
             Input::Begin => {
                 self.is_running = true;
                 turn.crash_point(Point::Start);

@@ -221,7 +221,7 @@ fn draw_verdict(
         Verdict::Overwrote => ("overwrites", Token::Red),
     };
 
-    // After a success the arrow bends to A's row, if that lies further right.
+    // After a success the arrow bends to A's row, if the row lies further right.
     let route = match own.filter(|card| colour == COLOUR_OF_A && card.x > from.x) {
         Some(card) => {
             let bends = Area::between(from, Point { y: to.y, ..card.middle() });

@@ -42,7 +42,7 @@ impl OwnData for OwnLadder {
     const PLAYS_AT_ONCE: bool = true;
 
     fn adopt(&mut self, made: Box<dyn Any>) {
-        // A media playlist has no ladder, and keeps that of the master playlist before it.
+        // A media playlist has no ladder, and keeps the ladder of the master playlist before it.
         if let Some(ladder) =
             made.downcast::<OwnLadder>().ok().filter(|ladder| !ladder.0.is_empty())
         {

@@ -26,7 +26,7 @@ impl Bill {
     }
 }
 
-/// The views of a film, as a share of those of the most popular one, which is film 0.
+/// The views of a film, as a share of the views of the most popular one, which is film 0.
 pub fn popularity(film: u32, skew_percent: u32) -> f64 {
     libm::pow(f64::from(film + 1), -f64::from(skew_percent) / 100.0)
 }

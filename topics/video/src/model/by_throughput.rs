@@ -78,7 +78,7 @@ impl ByThroughput {
         }
     }
 
-    /// Takes note of a segment or a part of one, and chooses anew if that is due.
+    /// Takes note of a segment or a part of one, and chooses anew if a choice is due.
     pub fn downloaded(&mut self, ladder: &[u32], now_ms: u64, took_ms: u64, bytes: u64) {
         if bytes >= LEAST_SAMPLE_BYTES && took_ms >= LEAST_SAMPLE_MS {
             self.sampled_bytes += bytes;

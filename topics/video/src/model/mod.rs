@@ -5,9 +5,8 @@
 //! for each: by the speed of its past downloads (`by_throughput`), or by how full the buffer is
 //! (`by_buffer`). The buffer buys the time to step down. `bill` prices keeping videos in a CDN.
 //!
-//! Unlike real segments, all those of one rung have the same size, and a download has no round
-//! trip.
-//! The times of transcoding and all prices are assumptions. No model has a clock.
+//! Unlike real segments, all segments of one rung have the same size, and a download has no round
+//! trip. The times of transcoding and all prices are assumptions. No model has a clock.
 
 pub mod bill;
 pub mod by_buffer;

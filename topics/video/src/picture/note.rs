@@ -53,7 +53,7 @@ fn while_playing(world: &World) -> &'static str {
     }
 }
 
-/// `surface` is where the note points at the buffer, if that is shown.
+/// `surface` is where the note points at the buffer, if the buffer is shown.
 pub fn draw(sketch: &mut Sketch, world: &World, rooms: &Rooms, surface: Option<Point>) {
     let text = match world.playback.started {
         Some(started) if !rooms.has_tank => {

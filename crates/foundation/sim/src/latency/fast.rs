@@ -159,7 +159,8 @@ impl Sampler {
 /// Appends the components of `delay` to `components`. Together they cover the random numbers from
 /// `start` to `start + weight`.
 fn flatten(delay: &Delay, start: f64, weight: f64, components: &mut Vec<Component>) {
-    // Each formula is that of `Delay::delay_for`, with x / weight as its uniform random number.
+    // Each formula is the same as in `Delay::delay_for`, with x / weight as its uniform random
+    // number.
     let ln_weight = libm::log(weight);
     let formula = match delay {
         Delay::Fixed(delay) => Formula::Linear { offset: to_ms(*delay), slope: 0.0 },

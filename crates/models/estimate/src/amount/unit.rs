@@ -209,7 +209,7 @@ impl Parser<'_> {
     /// a unit.
     ///
     /// A slash can also be a division in the calculation. So each round reads the slash, looks at
-    /// what follows, and goes back before the slash if that is not a unit.
+    /// what follows, and goes back before the slash if no unit follows.
     fn denominators(&mut self, mut unit: Unit, line_names: LineNames) -> Result<Unit, Fault> {
         loop {
             if let Some((time, end)) = self.period_ahead().or_else(|| self.billed_time_ahead(&unit))

@@ -28,7 +28,7 @@ pub struct Tier {
 
 impl Price {
     /// Puts the price on the stack, as the average over the tiers of the `amount` on top of it. If
-    /// that is not a size or a bandwidth, the most expensive tier applies.
+    /// the amount is not a size or a bandwidth, the most expensive tier applies.
     pub(super) fn load(&self, amount: &Dim, program: &mut Vec<Op>) -> Result<Dim, String> {
         let Some(first) = self.tiers.first() else {
             let name = self.name;

@@ -192,8 +192,8 @@ impl Sheet {
         self.lines[i].parsed = Some(parsed);
     }
 
-    /// The terms of a sum in line `i`: the lines of the paragraph above, or all lines above if that
-    /// is empty. A line is left out if another one includes it.
+    /// The terms of a sum in line `i`: the lines of the paragraph above, or all lines above if the
+    /// paragraph is empty. A line is left out if another one includes it.
     fn terms(&self, i: usize, sum: Reference) -> Vec<usize> {
         let above = &self.lines[..i];
         let ends_paragraph = |line: &Line| {

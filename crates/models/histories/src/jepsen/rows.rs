@@ -121,7 +121,7 @@ fn pairs(text: &str) -> Option<Form> {
     (pairs.len() > 2).then_some(Form::Map(pairs))
 }
 
-/// Finds out what a line contains. `columns` are those of the table that the line may belong to.
+/// Finds out what a line contains. `columns` describes the table that the line may belong to.
 pub fn read(text: &str, columns: &mut Columns) -> Line {
     let text = text.trim();
     if let Some(event) = columns.row(text) {

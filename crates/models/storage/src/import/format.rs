@@ -146,7 +146,7 @@ fn is_list_of_keys(sample: &Sample, lines: &[&str]) -> bool {
     !ROW_KEY.fits(name) && !names::is_known(name) && !are_numbers(sample)
 }
 
-/// Guesses which field holds the keys, with a question for the user if that is uncertain.
+/// Guesses which field holds the keys, with a question for the user if the guess is uncertain.
 fn guess_key<'s>(sample: &'s Sample) -> Guess<Option<&'s Field>> {
     if let Some(key) = row_key(sample) {
         return Guess::sure(Some(key));

@@ -1,4 +1,4 @@
-//! The sliding window counter, which behaves like that of Python's `limits`.
+//! The sliding window counter, which behaves like the one in Python's `limits`.
 //!
 //! It counts requests in fixed windows, and estimates how many came in the sliding window that ends
 //! now: all of the current window, and a share of the previous one. That share falls from 1 to 0

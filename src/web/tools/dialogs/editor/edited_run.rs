@@ -32,7 +32,7 @@ pub fn EditedRun(children: ChildrenFn) -> impl IntoView {
             let keys: Vec<_> = keys.iter().map(String::as_str).collect();
             page.update(|state| state.set_parts(Parts::named(state.run().parts(), &keys)));
         }
-        // No canvas gives this page a size, so it takes that of a figure in an article.
+        // No canvas gives this page a size, so it takes the size of a figure in an article.
         let view = Screen::ARTICLE.view();
         page.pane(Side::First, PaneKind::Stage).resize(view.width, view.height);
         provide_page(page);

@@ -80,8 +80,9 @@ impl Source {
         format!("figure-{}", self.digest)
     }
 
-    /// The draft with which the editor opens, and the stored figure that it continues. The draft is
-    /// that of pasted code, of a figure chosen in “My work”, of this tab's earlier edits, or fresh.
+    /// The draft with which the editor opens, and the stored figure that it continues. The draft
+    /// comes from pasted code, from a figure chosen in “My work” or from this tab's earlier edits,
+    /// or else is fresh.
     pub fn opening(&self, pasted: Option<Options>) -> (Draft, Option<Item>) {
         let (mut draft, item) = if let Some(options) = pasted {
             (Draft { options, moment: self.run.at.unwrap_or(0), ..self.fresh_draft() }, None)

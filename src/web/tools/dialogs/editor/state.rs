@@ -270,7 +270,7 @@ impl Editor {
     }
 }
 
-/// A signal that follows `text` whenever that has stopped changing.
+/// A signal that follows `text` whenever `text` has stopped changing.
 pub fn debounced_signal(text: impl Fn() -> String + 'static) -> State<String> {
     let settled = State::new(untrack(&text));
     let timer = Timer::new();

@@ -81,8 +81,8 @@ fn draw_servers(sketch: &mut Sketch, talk: &Talk, at: Micros, layout: &Layout) {
         sketch.rect(rack, CELL_CORNER * em, Style::filled(Token::Card));
         sketch.server(rack, if server.crashed.is_some() { Look::Down } else { Look::Plain });
 
-        // Where timestamps order the messages, a server is labelled with its clock, in red if that
-        // is behind.
+        // Where timestamps order the messages, a server is labelled with its clock, in red if the
+        // clock is behind.
         let mut label = Text::name(&name).or(&(index + 1).to_string()).small();
         if talk.settings.order_in_use() == Order::Clock && server.crashed.is_none() {
             let clock = talk.clock(index, at);

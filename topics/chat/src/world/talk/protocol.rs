@@ -156,7 +156,8 @@ impl Talk {
         self.route(server, &Packet::Deliver { author: caller.client, entry });
     }
 
-    /// Sends a packet back to a device, unless that has opened another connection since it asked.
+    /// Sends a packet back to a device, unless the device has opened another connection since it
+    /// asked.
     fn answer(&mut self, server: usize, caller: Caller, packet: Packet) {
         if self.clients[caller.client].connection == caller.connection {
             self.send(Place::Server(server), Place::Client(caller.client), packet);
@@ -301,8 +302,8 @@ impl Talk {
         self.check_screen(client);
     }
 
-    /// Shows the entries that are new, and sends receipts for those of other users. Returns how
-    /// many were new.
+    /// Shows the entries that are new, and sends receipts for the entries of other users. Returns
+    /// how many were new.
     fn show_entries(&mut self, index: usize, entries: &[Entry]) -> usize {
         let mut shown = 0;
         let mut receipts = Vec::new();

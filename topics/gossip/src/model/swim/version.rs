@@ -59,7 +59,7 @@ pub(super) fn next_incarnation(suspected: Version) -> Version {
     suspected - SUSPECT + INCARNATION
 }
 
-/// Alive, under the next identity, or under the identity `least` if that is higher.
+/// Alive, under the next identity, or under the identity `least` if `least` is higher.
 pub(super) fn next_identity(version: Version, least: u16) -> Version {
     // The version after "dead" is the first one of the next identity.
     (dead(version) + 1).max(u32::from(least) * IDENTITY)

@@ -225,8 +225,7 @@ impl Locks {
         self.inherit(next, new, &|lock| lock.kind.covers_gap());
     }
 
-    /// A record is gone. Those of its locks that are inherited become gap locks on `next`, and its
-    /// waiters try again.
+    /// A record is gone. Its inherited locks become gap locks on `next`, and its waiters try again.
     pub fn remove_record(
         &mut self,
         gone: Place,

@@ -131,7 +131,8 @@ impl Table {
         }
     }
 
-    /// Undoes the session's last change. Returns the id of the record if that is gone with it.
+    /// Undoes the session's last change. Returns the id of the record if the record is gone with
+    /// the change.
     pub fn undo_last(&mut self, session: Session) -> Option<Id> {
         let version = self.versions.iter_mut().rfind(|version| is_open_by(version, session))?;
         version.status = Status::Undone;

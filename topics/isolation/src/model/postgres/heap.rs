@@ -171,7 +171,7 @@ impl Heap {
         })
     }
 
-    /// The version that replaces or deletes this one, unless that was undone.
+    /// The version that replaces or deletes this one, unless that change was undone.
     pub fn successor(&self, version: VersionId) -> Option<VersionId> {
         self.tuple(version)
             .successor

@@ -153,7 +153,8 @@ impl Postgres {
         }
     }
 
-    /// A session's own answer, if it has one, and then those of the statements that it has freed.
+    /// A session's own answer, if it has one, and then the answers of the statements that it has
+    /// freed.
     fn answer_and_wake(&mut self, session: Session, own: Option<Answer>) -> Vec<(Session, Answer)> {
         let mut answers = Vec::new();
         if let Some(answer) = own {

@@ -43,7 +43,7 @@ pub fn record_of(&(id, value): &Row) -> Record {
     (id, [id.into(), value.into()].into())
 }
 
-/// The `Value` of a row: its second column, or 0 if that is no `int`.
+/// The `Value` of a row: its second column, or 0 if that column is not an `int`.
 pub fn value_of(cells: &[Datum]) -> Value {
     cells.get(1).and_then(Datum::int).unwrap_or(0)
 }

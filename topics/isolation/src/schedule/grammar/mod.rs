@@ -455,7 +455,7 @@ impl Parser<'_> {
             return Err(self.tokens.expected(&wanted));
         }
 
-        // Without CREATE TABLE, the first unknown name becomes that of the value column.
+        // Without CREATE TABLE, the first unknown name becomes the name of the value column.
         let name = self.name("the name of a column")?;
         match self.names.schema.columns.get_mut(VALUE) {
             Some(column) if !self.names.is_value_named => {

@@ -64,8 +64,8 @@ impl Parser<'_> {
         }
     }
 
-    /// Explains the calculation, such as “3 × 70 ms, one after another”. Empty if that would only
-    /// repeat the line.
+    /// Explains the calculation, such as “3 × 70 ms, one after another”. Empty if the explanation
+    /// would only repeat the line.
     fn words(&self, value: &Value, concurrency: Concurrency, name: &str) -> String {
         let shown = value.shown.as_str();
         let origin = value.delays.first().map_or("", |delay| delay.origin.as_str());

@@ -28,7 +28,7 @@ pub fn split_hit_ratio(text: &str, is_head: bool) -> Result<(&str, Option<f64>),
 }
 
 /// Finds `hit 90%`, `90% hit` and the like at the end of a step, with “else” or without it. Returns
-/// the text before it, the text of the ratio, and the percentage if that is a number.
+/// the text before it, the text of the ratio, and the percentage if the ratio is a number.
 fn hit_ratio(text: &str) -> Option<(&str, &str, Option<f64>)> {
     // Strip “else”, “on a miss” and the like.
     let mut end = text.trim_end();

@@ -179,7 +179,7 @@ impl Clauses<'_> {
             }
         };
 
-        // Numbers without a unit have that of the last time.
+        // Numbers without a unit take the unit of the last time.
         let tokens = &self.rest[range.clone()];
         let unit = tokens.iter().rfind(|token| token.is_time()).and_then(unit_of);
         let times = tokens

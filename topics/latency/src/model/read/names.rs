@@ -221,7 +221,7 @@ fn mark_descriptions_of_time(tokens: &mut [Token]) {
         || at(tokens, time + 1).is("for");
     let is_total = is_total && !has(tokens, EACH);
 
-    // A time after a size and a bandwidth is that of the transfer only if it is about right.
+    // A time after a size and a bandwidth is the time of the transfer only if it is about right.
     // Otherwise it is an extra, and all three stay operands.
     let is_extra_time = match (
         tokens.iter().find(|token| token.is_size()),

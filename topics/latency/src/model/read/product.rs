@@ -349,7 +349,7 @@ fn in_parallel(factors: &[Factor], span: &Span) -> Result<Value, Problem> {
     })
 }
 
-/// The product of the factors. If that is one time and plain numbers, it keeps the time's
+/// The product of the factors. If they are one time and plain numbers, it keeps the time's
 /// distribution, and records how often it repeats.
 fn multiply_factors(factors: &[Factor], span: &Span) -> Result<Value, Problem> {
     if let [(_, only)] = factors {

@@ -138,7 +138,7 @@ fn is_amount(cell: &str) -> bool {
 #[derive(Default)]
 pub struct Row {
     pub text: String,
-    /// Its name, if that has a time, which `text` leaves out.
+    /// Its name, if the name contains a time, which `text` leaves out.
     pub name: Option<String>,
     /// The cell with its name, which may be indented like a tree.
     pub name_cell: String,
@@ -280,7 +280,7 @@ impl<'a> Table<'a> {
         self.columns.iter().enumerate().filter(is_unused).map(|(_, column)| column.title).collect()
     }
 
-    /// If the times are those of the best case, the column of the worst.
+    /// If the times are for the best case, the column of the worst.
     fn end_of_range(&self) -> Option<usize> {
         let begins_range = self.columns[self.time?].kind == Kind::Time(Rank::Least);
         if begins_range { self.find(Kind::Time(Rank::Most)) } else { None }

@@ -6,7 +6,7 @@
 //!
 //! Lines are read from the top. A later line can change the role of an earlier one: `rtt = 50 ms`
 //! is a step, until `tls: 2 × rtt` uses it as a variable. `read` parses a single line, and the
-//! grammar is that of `estimate::notepad`.
+//! grammar comes from `estimate::notepad`.
 
 mod columns;
 mod describe;

@@ -55,7 +55,7 @@ impl Script {
     /// The left operand of a line that begins with an operator, such as `× 3` or `minus 5 ms`.
     /// `None` for an added time, which is simply the next step.
     fn continued_value(&self, text: &str) -> Option<Reference> {
-        // The letters are those of “plus” and “minus”.
+        // The letters begin the words “plus” and “minus”.
         let adds = text.starts_with(['+', 'p']);
         let subtracts = text.starts_with(['-', '−', 'm']);
         if adds && read::share(text).is_none() {
@@ -97,7 +97,7 @@ impl Script {
     }
 
     /// The lines that `prev` means: the last one above `source` that is not nested deeper. If that
-    /// is an addition such as `+ 5 ms`, they are the whole sum that it continues.
+    /// line is an addition such as `+ 5 ms`, they are the whole sum that it continues.
     fn lines_of_previous(&self, source: &Source) -> Range<usize> {
         let end = self.entries.len();
         let is_candidate = |entry: &Entry| {
@@ -153,7 +153,7 @@ impl Script {
         self.entries.iter().any(|entry| entry.step().is_some())
     }
 
-    /// Those of the lines that are steps.
+    /// The lines in this range that are steps.
     pub(super) fn steps(&self, lines: Range<usize>) -> Vec<usize> {
         lines.filter(|line| self.entries[*line].step().is_some()).collect()
     }

@@ -54,7 +54,7 @@ impl Script {
         lines.filter_map(|line| self.seconds(line)).collect()
     }
 
-    /// How long these lines take together. If that varies, it is roughly the median.
+    /// How long these lines take together. If the time varies, this is roughly the median.
     fn seconds_of(&self, lines: Range<usize>) -> f64 {
         let sum = self.time_of(lines.clone()).map(|sum| sum.amount);
         sum.unwrap_or_else(|| self.medians(lines).iter().sum())
@@ -124,7 +124,7 @@ impl Structure<'_> {
         if child.role != Some(LineRole::Part) {
             let is_in_doubt = child.follows_arrow()
                 || !(fits(sum) || agrees(own, longest) || labels::is_whole(source.label()));
-            // In `SQL (x12) 210 ms`, the time may be that of all twelve.
+            // In `SQL (x12) 210 ms`, the time may be the total of all twelve.
             let mut typed = children.iter().flat_map(|line| &self.sources[*line].times);
             let may_fit = fits(longest) || typed.all(|ns| fits(ns / SECOND));
             if !may_fit {

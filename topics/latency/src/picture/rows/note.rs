@@ -75,7 +75,7 @@ fn free_room(rows: &[DrawnRow], bar: Area, width: f32, gap: f32) -> Option<Area>
     rooms.min_by_key(|room| (room.middle().y - bar.y).abs() as u32)
 }
 
-/// Writes the note in `band`, or between the rows if that is empty.
+/// Writes the note in `band`, or between the rows if `band` is empty.
 pub(super) fn draw(sketch: &mut Sketch, world: &World, band: Area, rows: &[DrawnRow]) {
     let Some((line, [head, second, third])) = words(world, sketch.size) else { return };
     let Some(bar) = rows.iter().find(|row| row.line == line).and_then(|row| row.bar) else {

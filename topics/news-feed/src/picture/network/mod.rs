@@ -20,7 +20,7 @@ use sketch::{Area, Em, Key, Place, Point, Sketch, Style, Text, Track, faded, tin
 const PERSON_RADIUS: f32 = 0.027;
 const KEY_PERSON: Em = Em(1.05);
 const MIN_COSTS_HEIGHT: Em = Em(2.6);
-/// The height of the people's area, as a multiple of that of the costs.
+/// The height of the people's area, as a multiple of the height of the costs.
 const MAP_WEIGHT: f32 = 6.0;
 const SHARDS_WEIGHT: f32 = 3.6;
 

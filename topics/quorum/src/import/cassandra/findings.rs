@@ -198,7 +198,7 @@ fn quorums(configuration: &Configuration) -> Option<Finding> {
     Some(finding.lesson(if factors.len() > 1 { "quorum/partition.5" } else { "quorum/majority.4" }))
 }
 
-/// Warns if the replicas of a write and those of a later read need not overlap.
+/// Warns if the replicas of a write and the replicas of a later read need not overlap.
 fn overlap(configuration: &Configuration) -> Option<Finding> {
     let factors = stated_factors(configuration)?;
     let is_small = factors.len() <= MOST_DATA_CENTRES

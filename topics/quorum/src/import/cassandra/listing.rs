@@ -7,7 +7,7 @@ use explainer::words::count;
 use parsers::data_centres::{self, ListedCentre};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Further headings are not those of a real cluster.
+/// No real cluster has more headings than this.
 const MOST_CENTRES: usize = 100;
 
 #[derive(Default)]

@@ -28,14 +28,15 @@ pub const OLD_SPRING_NAME: &str = "spring.data.cassandra";
 pub const PLAIN_READ: &str = "read without a level";
 pub const PLAIN_WRITE: &str = "write without a level";
 
-/// Longer statements or pieces, and deeper blocks, are not those of a configuration. The limits
+/// Longer statements or pieces, and deeper blocks, do not occur in a real configuration. The limits
 /// keep the scan linear.
 const MOST_PIECE_BYTES: usize = 300;
 const MOST_STATEMENT_BYTES: usize = 2_000;
 const MOST_PARENTS: usize = 8;
 const OPENERS: [char; 3] = ['(', '[', '{'];
 const CLOSERS: [char; 3] = [')', ']', '}'];
-/// How the keys of cassandra.yaml begin whose levels are not those of a client's requests.
+/// Keys of cassandra.yaml that begin like this set levels for the server, and not for a client's
+/// requests.
 const SERVER_KEYS: [&str; 3] = ["ideal_", "auth_", "denylist_"];
 const PYTHON_PROFILE: &str = "ExecutionProfile(";
 const PYTHON_DEFAULT: &str = "EXEC_PROFILE_DEFAULT";

@@ -1,6 +1,6 @@
 //! Consistency levels: which acknowledgements an operation waits for.
 //!
-//! Names and rules are those of Apache Cassandra 5.0 for a keyspace replicated by
+//! Names and rules follow Apache Cassandra 5.0 for a keyspace replicated by
 //! `NetworkTopologyStrategy`, without the serial levels of lightweight transactions. `Count` is a
 //! plain R or W, as in Dynamo.
 

@@ -112,8 +112,8 @@ pub fn draw(sketch: &mut Sketch, shown: &Shown, layout: &Layout) {
     }
 }
 
-/// The user's latest action and its effect. `None` if that was an operation, or if its consequences
-/// have a note of their own.
+/// The user's latest action and its effect. `None` if the action was an operation, or if its
+/// consequences have a note of their own.
 fn of_action(shown: &Shown) -> Option<Note> {
     let world = shown.world;
     let (action, event) = world.latest_action()?;

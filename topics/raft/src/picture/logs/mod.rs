@@ -131,7 +131,7 @@ fn is_committed_by_any_server(world: &World, index: u32, entry: Entry) -> bool {
 }
 
 /// Logs can have different entries at one index. This is the one whose copies are counted: the
-/// note's, or else the leader's, or the committed one, or that of the highest term.
+/// note's, or else the leader's, or the committed one, or the one with the highest term.
 fn counted_entry(world: &World, grid: &Grid, index: u32) -> Option<Entry> {
     let of_leader = || leader(world).and_then(|(_, leader)| leader.entry_at(index));
     let of_highest_term = || {

@@ -1,8 +1,8 @@
 //! Rules about where the memory has gone, and what happens when it is full.
 //!
 //! Each public function is a rule: it looks at one `INFO` report, and returns a finding if it has
-//! something to say. `report.above(field, bound)` is the field's number if that exceeds the bound.
-//! `quoting` and `on` point a finding at the places in the pasted text that support it.
+//! something to say. `report.above(field, bound)` is the field's number if the number exceeds the
+//! bound. `quoting` and `on` point a finding at the places in the pasted text that support it.
 
 use super::NEARLY_FULL;
 use super::report::{Number, Report, bytes};

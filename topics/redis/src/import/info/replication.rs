@@ -89,7 +89,8 @@ pub fn full_syncs(report: &Report) -> Option<Finding> {
 
 /// A Sentinel considers a primary dead, or else whether it knows enough servers for a failover.
 pub fn sentinel(report: &Report) -> Option<Finding> {
-    // "Subjectively down" is this Sentinel's opinion, and "objectively down" that of a quorum.
+    // "Subjectively down" is this Sentinel's opinion, and "objectively down" the opinion of a
+    // quorum.
     let is_down =
         |primary: &&Field| primary.value.contains("sdown") || primary.value.contains("odown");
     if let Some(down) = report.all("masterN").find(is_down) {

@@ -37,7 +37,7 @@ pub struct Claim {
 }
 
 impl Claim {
-    /// One check for a line, from those of its clauses.
+    /// Merges the checks of a line's clauses into one check for the line.
     pub(super) fn joined(clauses: &[&str], checks: Vec<Option<Claim>>) -> Claim {
         let mut all = Claim::default();
         for (clause, check) in clauses.iter().zip(checks) {

@@ -1,6 +1,6 @@
 //! Recognises times that are meant as conversion factors.
 //!
-//! In `30 days × 24 hours`, the hours are those of each day. Taken literally, the product is in
+//! In `30 days × 24 hours`, the author means hours per day. Taken literally, the product is in
 //! seconds². Since `24 hours` is one day, the unit `days` is dropped, which leaves `30 × 24 hours`.
 
 use crate::dim::{Base, Dim};

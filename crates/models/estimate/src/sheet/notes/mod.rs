@@ -51,7 +51,7 @@ impl Sheet {
         let all_clauses = clauses.concat();
         let has_split_line = all_clauses.len() > clauses.len();
         if has_split_line && all_clauses.len() <= MOST_LINES {
-            // Read the sheet again with one clause in each line. The values stay those of whole
+            // Read the sheet again with one clause in each line. The values still come from whole
             // lines. Only the checks come from the clauses.
             let (_, clause_checks) = Sheet::check_lines(&all_clauses.join("\n"), prices);
             let mut clause_checks = clause_checks.into_iter();
@@ -174,7 +174,7 @@ impl Sheet {
         }
     }
 
-    /// Whether the outcome of parsing a line as a formula is kept, even if that is an error.
+    /// Whether the outcome of parsing a line as a formula is kept, even if the outcome is an error.
     fn keeps_first_reading(&self, line: &Line) -> bool {
         let has_claim = line.parts.result.is_some();
         let is_bare = line.name.is_none() && !has_claim;

@@ -55,7 +55,7 @@ fn is_per_item(stated: &Stated) -> bool {
     stated.unit.dim.parts().iter().any(|(base, power)| *power < 0 && *base != Base::Time)
 }
 
-/// A quantity as a factor. For a divisor, `key` and `value` are those of its inverse.
+/// A quantity as a factor. For a divisor, `key` and `value` describe its inverse.
 #[derive(Clone, Copy)]
 struct Operand {
     place: usize,

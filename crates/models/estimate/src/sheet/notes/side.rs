@@ -271,8 +271,8 @@ impl Side {
         !next.is_amount && is_rounded(first.at(0.5) / unit_of_time(&first.unit) / self.without_time)
     }
 
-    /// Whether the `=` between the sides is meant as an equation. That of `1 character = 2 bytes`
-    /// is not, nor is the arrow of `5 posts/user/day → 20M posts/day`.
+    /// Whether the `=` between the sides is meant as an equation. The `=` of
+    /// `1 character = 2 bytes` is not, nor is the arrow of `5 posts/user/day → 20M posts/day`.
     pub fn is_equated_with(&self, claim: &Side) -> bool {
         let Some(unit) = self.unit() else {
             // In `5 years × 3 replicas = 27 TB`, the size is given somewhere else.
