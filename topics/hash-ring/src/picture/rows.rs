@@ -37,6 +37,24 @@ enum TextLines {
     Two,
 }
 
+/// The parts of one row.
+struct Row {
+    whole: Area,
+    /// Empty if the row has no room for it.
+    icon: Area,
+    text: Area,
+    meter: Area,
+    lines: TextLines,
+}
+
+/// Whether rows say what their servers have given and got. All rows do, or none, because a row
+/// without these numbers means that its server is unchanged.
+#[derive(Clone, Copy, PartialEq)]
+enum Differences {
+    Shown,
+    Hidden,
+}
+
 impl Picture<'_> {
     /// Whether servers show their amounts as numbers.
     pub(super) fn shows_amounts(&self) -> bool {
@@ -105,14 +123,18 @@ impl Picture<'_> {
         let has_meters = self.layout.ring.is_some() || self.world.counts_requests();
         let tick = self.world.load_limit().or(self.shown_average());
         let scale = MeterScale { full: self.highest_amount(tick.unwrap_or(0)), tick };
-        for &id in &self.layout.shown_servers {
-            if let Some(server) = self.world.server(id) {
-                self.draw_row(sketch, id, server, has_meters.then_some(scale));
-            }
+        let meter = has_meters.then_some(scale);
+
+        let ids = &self.layout.shown_servers;
+        let fits = |id: &u16| self.fits_differences(sketch, *id, &self.row(sketch, *id, meter));
+        let differences =
+            if ids.iter().all(fits) { Differences::Shown } else { Differences::Hidden };
+        for &id in ids {
+            self.draw_row(sketch, id, meter, differences);
         }
     }
 
-    fn draw_row(&self, sketch: &mut Sketch, id: u16, server: &Server, meter: Option<MeterScale>) {
+    fn row(&self, sketch: &Sketch, id: u16, meter: Option<MeterScale>) -> Row {
         let room = self.layout.server_area(id);
         let line_height = LINE_HEIGHT * sketch.em;
         let meter_height = match meter {
@@ -125,26 +147,55 @@ impl Picture<'_> {
         } else {
             (TextLines::One, line_height)
         };
-        let row = room.flattened_to(text_height + meter_height);
+        let whole = room.flattened_to(text_height + meter_height);
 
         let has_icon = room.w >= NARROWEST_WITH_ICON * sketch.em
             && (self.layout.ring.is_some() || sketch.size != Size::Phone);
-        let icon = Track::fixed(row.h.min(ICON_SIZE * sketch.em)).only_if(has_icon);
-        let [icon, rest] = row.columns(sketch.space.medium, [icon, Track::rest()]);
-        let (text_area, meter_area) = rest.split_bottom(meter_height);
+        let icon = Track::fixed(whole.h.min(ICON_SIZE * sketch.em)).only_if(has_icon);
+        let [icon, rest] = whole.columns(sketch.space.medium, [icon, Track::rest()]);
+        let (text, meter) = rest.split_bottom(meter_height);
+        Row { whole, icon, text, meter, lines }
+    }
 
-        self.add_server_hit_area(sketch, row, id);
-        if !icon.is_empty() {
-            sketch.server(icon.fitted(1.0), self.icon_look(id));
+    /// Whether a row has room for what its server has given and got.
+    fn fits_differences(&self, sketch: &Sketch, id: u16, row: &Row) -> bool {
+        if self.differences_text(id).is_empty() {
+            return true;
         }
-        match lines {
-            TextLines::One => self.draw_one_line(sketch, text_area, id, server),
-            TextLines::Two => self.draw_two_lines(sketch, text_area, id, server),
+        let taken = match row.lines {
+            TextLines::One => {
+                sketch.width_of(&self.name_in_line(sketch, id, row.text)) + sketch.space.small
+            }
+            TextLines::Two => 0.0,
+        };
+        // One line has the shortest wording.
+        let status = self.stored_text(id, TextLines::One, Differences::Shown);
+        taken + sketch.width_of(&status) <= row.text.w
+    }
+
+    fn draw_row(
+        &self,
+        sketch: &mut Sketch,
+        id: u16,
+        meter: Option<MeterScale>,
+        differences: Differences,
+    ) {
+        let Some(server) = self.world.server(id) else { return };
+        let row = self.row(sketch, id, meter);
+        self.add_server_hit_area(sketch, row.whole, id);
+        if !row.icon.is_empty() {
+            sketch.server(row.icon.fitted(1.0), self.icon_look(id));
+        }
+
+        let status = self.status(id, server, row.lines, differences);
+        match row.lines {
+            TextLines::One => self.draw_one_line(sketch, row.text, id, status),
+            TextLines::Two => self.draw_two_lines(sketch, row.text, id, status),
         }
         if let Some(scale) = meter
             && server.state == State::Up
         {
-            self.draw_meter(sketch, meter_area, id, server, scale);
+            self.draw_meter(sketch, row.meter, id, server, scale);
         }
     }
 
@@ -171,22 +222,28 @@ impl Picture<'_> {
         }
     }
 
-    fn draw_one_line(&self, sketch: &mut Sketch, room: Area, id: u16, server: &Server) {
-        let line = middle_line(sketch, room);
-        sketch.label(self.name_text(sketch, id, 0.7 * room.w), Place::left_in(line));
-        sketch.label(self.status(id, server, TextLines::One), Place::right_in(line));
+    /// A server's name, for a line that it shares with its status.
+    fn name_in_line(&self, sketch: &Sketch, id: u16, line: Area) -> Text {
+        self.name_text(sketch, id, 0.7 * line.w)
     }
 
-    fn draw_two_lines(&self, sketch: &mut Sketch, room: Area, id: u16, server: &Server) {
+    fn draw_one_line(&self, sketch: &mut Sketch, room: Area, id: u16, status: Text) {
+        let line = middle_line(sketch, room);
+        sketch.label(self.name_in_line(sketch, id, line), Place::left_in(line));
+        sketch.label(status, Place::right_in(line));
+    }
+
+    fn draw_two_lines(&self, sketch: &mut Sketch, room: Area, id: u16, status: Text) {
         let first_line = room.row(0, 2);
         sketch.label(self.name_text(sketch, id, room.w), Place::left_in(first_line));
-        if server.weight != NORMAL_WEIGHT && self.world.settings().supports_weights() {
-            let weight = Text::soft(&format!("weight {}%", server.weight));
+        let weight = self.world.weight_of(id);
+        if weight != NORMAL_WEIGHT && self.world.settings().supports_weights() {
+            let weight = Text::soft(&format!("weight {weight}%"));
             sketch.label(weight.optional(), Place::right_in(first_line));
         } else if !shows(self.view, Extra::Stayed) {
             sketch.label(self.list_number_text(id).optional(), Place::right_in(first_line));
         }
-        sketch.label(self.status(id, server, TextLines::Two), Place::left_in(room.row(1, 2)));
+        sketch.label(status, Place::left_in(room.row(1, 2)));
     }
 
     /// The number by which the placement knows a server. Empty for placements that go by names.
@@ -205,11 +262,11 @@ impl Picture<'_> {
     }
 
     /// A server's state, its role for the key that is looked up, or how much it has.
-    fn status(&self, id: u16, server: &Server, lines: TextLines) -> Text {
+    fn status(&self, id: u16, server: &Server, lines: TextLines, differences: Differences) -> Text {
         match server.state {
             State::Down => return Text::soft("down"),
             State::Left => return Text::soft("has left").or("left"),
-            State::Up | State::Leaving(_) => {}
+            State::Up | State::Leaving => {}
         }
         if let Some(trace) = &self.trace
             && let Some(nth) = trace.holders.iter().position(|holder| *holder == id)
@@ -226,7 +283,7 @@ impl Picture<'_> {
         } else if shows(self.view, Extra::Stayed) && is_after_handover {
             self.stayed_text(id)
         } else if self.shows_amounts() {
-            self.stored_text(id, lines)
+            self.stored_text(id, lines, differences)
         } else {
             Text::soft("")
         }
@@ -242,7 +299,7 @@ impl Picture<'_> {
     }
 
     /// What a server has, and what it has given and got in the latest handover: “212 keys −3 +14”.
-    fn stored_text(&self, id: u16, lines: TextLines) -> Text {
+    fn stored_text(&self, id: u16, lines: TextLines, differences: Differences) -> Text {
         let unit = self.world.unit();
         let held = self.held_by(id);
         // Without a handover, no headline says that the numbers are replicas.
@@ -252,7 +309,15 @@ impl Picture<'_> {
         } else {
             Text::soft(&unit.short_text(held))
         };
+        match differences {
+            Differences::Shown => amount.then(Text::name(&self.differences_text(id)).small()),
+            Differences::Hidden => amount,
+        }
+    }
 
+    /// “−3 +14”. Empty if the server has neither given nor got anything.
+    fn differences_text(&self, id: u16) -> String {
+        let unit = self.world.unit();
         let exchange = self.tally.of(id);
         let mut differences = Vec::new();
         if exchange.sent > 0 {
@@ -261,7 +326,7 @@ impl Picture<'_> {
         if exchange.arrived > 0 {
             differences.push(format!("+{}", unit.short_text(exchange.arrived)));
         }
-        amount.then(Text::name(&differences.join(" ")).small().optional())
+        differences.join(" ")
     }
 }
 

@@ -15,6 +15,8 @@ use sketch::{Area, Em, Size, Sketch, Track};
 
 /// A list beside piles has room for a name and its remainder.
 const NARROWEST_BESIDE_PILES: Em = Em(11.5);
+/// A row of one line needs this much more for what its server has given and got.
+const DIFFERENCES_WIDTH: Em = Em(3.5);
 /// The share of the width for a list that says only how many keys stayed.
 const BRIEF_LIST_SHARE: f32 = 0.22;
 const HIGHEST_ROW: Em = Em(4.6);
@@ -65,7 +67,7 @@ impl Layout {
         if self.ring.is_some() {
             whole
         } else if row_count > MOST_STACKS {
-            self.list_width(sketch, world)
+            (self.list_width(sketch, world) + DIFFERENCES_WIDTH * sketch.em).min(whole / 2.0)
         } else if shows(view, Extra::Stayed) && row_count < MOST_STACKS - 1 {
             BRIEF_LIST_SHARE * whole
         } else {
