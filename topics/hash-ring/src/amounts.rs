@@ -10,6 +10,7 @@ use explainer::words::{bytes, count, number, quantity};
 use sim::decimal;
 
 pub const GB: u64 = 1_000_000_000;
+pub const MIB: f64 = 1_048_576.0;
 
 #[derive(Clone, Copy, PartialEq)]
 pub enum Unit {

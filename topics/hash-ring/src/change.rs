@@ -146,6 +146,7 @@ impl World {
             lost_keys: 0,
         };
         self.begin_handover(&mut change);
+        self.add_to_totals(&change, previous_handover);
         self.bump_revision(&(at, cause));
         self.change = Some(change);
 

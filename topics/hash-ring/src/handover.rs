@@ -9,8 +9,6 @@ use crate::world::{Pending, World};
 use sim::{MS, Micros, order};
 use std::rc::Rc;
 
-/// How long one key takes to move from server to server.
-pub const TRANSFER_TIME: Micros = 900 * MS;
 /// How long a handover takes, from the first key that leaves to the last that arrives.
 pub const HANDOVER_TIME: Micros = 1_800 * MS;
 
@@ -42,13 +40,19 @@ impl World {
         change.transfers = Rc::new(transfers);
 
         if self.is_handing_over {
-            self.handover_ends_at = change.at + HANDOVER_TIME;
-            self.queue.schedule(self.handover_ends_at, Pending::HandoverEnds);
+            self.end_handover_at(change.at + HANDOVER_TIME);
         } else {
             // If there is nothing to hand over, a server that leaves is gone at once.
             self.handover_ends_at = change.at;
             self.remove_leavers();
         }
+    }
+
+    /// Schedules the end of the latest handover, or moves it.
+    pub(super) fn end_handover_at(&mut self, at: Micros) {
+        self.queue.retain(|_, pending| !matches!(pending, Pending::HandoverEnds));
+        self.queue.schedule(at, Pending::HandoverEnds);
+        self.handover_ends_at = at;
     }
 
     pub(super) fn finish_handover(&mut self, at: Micros) {
@@ -143,7 +147,7 @@ impl World {
     /// Marks all leaving servers as gone, after they have handed over their keys.
     fn remove_leavers(&mut self) {
         for server in &mut self.servers {
-            if matches!(server.state, State::Leaving(_)) {
+            if matches!(server.state, State::Leaving) {
                 server.state = State::Left;
             }
         }
@@ -161,6 +165,11 @@ pub fn senders_and_receivers(
 ) -> Option<impl Iterator<Item = (u16, u16)>> {
     let first_with_data = old.iter().copied().find(|id| has_data(*id))?;
     let mut displaced = old.iter().copied().filter(move |id| has_data(*id) && !new.contains(id));
-    let receivers = new.iter().copied().filter(|id| *id != NO_SERVER && !old.contains(id));
+    let receivers = new_holders(old, new);
     Some(receivers.map(move |receiver| (displaced.next().unwrap_or(first_with_data), receiver)))
+}
+
+/// The servers that are in `new`, but not in `old`.
+pub fn new_holders(old: &[u16], new: &[u16]) -> impl Iterator<Item = u16> {
+    new.iter().copied().filter(|id| *id != NO_SERVER && !old.contains(id))
 }

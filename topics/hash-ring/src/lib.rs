@@ -21,6 +21,7 @@ mod picture;
 mod points;
 mod readouts;
 mod redis;
+mod resize;
 mod servers;
 mod settings;
 mod shop;
@@ -29,6 +30,7 @@ mod study;
 mod subjects;
 mod tracing;
 mod typical;
+mod whole_change;
 mod world;
 
 pub use keys::KeySet;
@@ -104,11 +106,15 @@ impl Explainer for World {
         simplified: &[
             "Every client learns at once that a server has joined or left. In a real cluster that \
              takes a while, and clients disagree until then.",
-            "A handover takes 1.8 s, however many keys move, and the keys belong to their new \
-             server from the start. Real handovers take as long as disks and networks need.",
+            "A handover takes 1.8 s, or less in a resize, however many keys move. The keys belong \
+             to their new server from the start. Real handovers take as long as disks and networks \
+             need.",
             "Cassandra’s bytes assume that the data lies evenly around the ring. Its hours are a \
              lower bound: the busiest sender streams at its limit all the time. The receiver \
              takes any rate. A slow receiver, compaction and building indexes add to the hours.",
+            "Bytes for other placements are scaled up from the run’s keys, as if all keys had the \
+             same size. The time for all changes is the sum of their least times, without pauses \
+             between them.",
             "Cassandra has one data centre and one keyspace, and the allocator is told that \
              keyspace’s replication factor. Nodes join one by one, each in the rack with the \
              fewest nodes. On a ring with over 3,200 tokens, further nodes get random ones. \

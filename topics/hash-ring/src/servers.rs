@@ -21,8 +21,8 @@ pub const NORMAL_WEIGHT: u32 = 100;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum State {
     Up,
-    /// The server is handing over its keys and will be gone at the given time.
-    Leaving(Micros),
+    /// The server is handing over its keys, and will then be gone.
+    Leaving,
     /// The server has crashed, and lost its data.
     Down,
     Left,
@@ -120,7 +120,7 @@ impl World {
 
     /// Whether a server can send the data that it has.
     pub fn has_data(&self, id: u16) -> bool {
-        matches!(self.state_of(id), Some(State::Up | State::Leaving(_)))
+        matches!(self.state_of(id), Some(State::Up | State::Leaving))
     }
 
     /// A server's requests per second. 0 for `NO_SERVER`.

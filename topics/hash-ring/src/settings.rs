@@ -7,6 +7,7 @@ use crate::cassandra::allocator::MOST_ALLOCATED_TOKENS;
 use crate::cassandra::ranges::MOST_RANGES;
 use crate::model::{HashFn, KETAMA_POINTS, KETAMA_WEIGHTED_POINTS};
 use crate::picture::FEW_KEYS;
+use crate::resize::MOST_STEPS;
 use crate::shop::TREES;
 use crate::typical::sample_name;
 use explainer::settings::{Choice, RealDefaults, RealName};
@@ -41,6 +42,8 @@ pub enum Action {
     HotKey(String, u32),
     /// Adds this many servers in one change.
     AddMany(u32),
+    /// Adds or removes servers one at a time, until this many are up.
+    Resize(u32),
 }
 
 impl explainer::LinkAction for Action {}
@@ -147,9 +150,9 @@ explainer::settings! {
         /// far as there are enough. A new server goes into the rack with the fewest servers.
         #[setting("racks", "Racks", Kind::linear(1, 9))]
         racks: u32 = 1,
-        /// The size of all data on disk, counted once: the sum of Load in “nodetool status”,
-        /// divided by the replication factor. Load is in GiB, and 100 GiB are 107 GB. Use 0 to
-        /// count keys instead of bytes.
+        /// The size of all data on disk, counted once. For Cassandra, it is the sum of Load in
+        /// “nodetool status”, divided by the replication factor. Load is in GiB, and 100 GiB are
+        /// 107 GB. Use 0 to count keys instead of bytes.
         #[setting("data", "Data without replicas", Kind::log(0, 1_000_000).with_unit("GB"))]
         data_gb: u32 = 0,
         /// With allocate_tokens_for_local_replication_factor, a new Cassandra node chooses its
@@ -157,9 +160,9 @@ explainer::settings! {
         /// cassandra.yaml comes with 3.
         #[setting("allocation", "Token allocation")]
         allocation: Allocation = Allocation::Random,
-        /// Cassandra’s stream_throughput_outbound: how fast each node may send, to all receivers
-        /// together. Whole SSTables have a limit of their own, with the same default. Disks or the
-        /// receiver may be slower than the limit.
+        /// How fast each server may send, to all receivers together. Disks or the receiver may be
+        /// slower than the limit. In Cassandra, whole SSTables have a limit of their own, with the
+        /// same default.
         #[setting("stream", "Streaming limit per sender", Kind::log(1, 2_000).with_unit("MiB/s"))]
         stream_limit: u32 = 24,
         /// Each sample adds other numbers to the names of the example’s servers, which moves their
@@ -170,6 +173,10 @@ explainer::settings! {
         /// way to their servers.
         #[setting("lookups", "Duration of example lookups", Kind::linear(0, 600).with_unit("s"))]
         lookup_seconds: u64 = 0,
+        /// The button “Resize” adds or removes servers one at a time, until the cluster has this
+        /// many. Use 0 for no such button.
+        #[setting("target", "Servers after a resize", Kind::log(0, 1_000))]
+        resize_target: u32 = 0,
     }
 }
 
@@ -185,6 +192,7 @@ impl SettingRules for Settings {
         Setting::StreamLimit,
         Setting::Sample,
         Setting::LookupSeconds,
+        Setting::ResizeTarget,
     ];
 
     fn versus() -> Vec<Assignment> {
@@ -228,8 +236,8 @@ impl SettingRules for Settings {
             Setting::Hash => matches!(self.placement, Ring | ModN | Jump | Guava | Bounded),
             Setting::MaglevTable => matches!(self.placement, Maglev | MaglevXx),
             Setting::LoadBound => self.placement == Bounded,
-            Setting::Racks | Setting::DataGb | Setting::Allocation => self.placement == Cassandra,
-            Setting::StreamLimit => self.data_bytes().is_some(),
+            Setting::Racks | Setting::Allocation => self.placement == Cassandra,
+            Setting::StreamLimit => self.data_gb > 0,
             Setting::Sample => self.uses_ring() && self.placement != Cassandra,
             Setting::LookupSeconds => self.uses_ring() && self.keys as usize > FEW_KEYS,
             _ => true,
@@ -243,17 +251,24 @@ impl SettingRules for Settings {
             "mod-n" => self.uses_ring() && self.data_bytes().is_none(),
             "spare" => self.uses_ring() || self.keys as usize <= FEW_KEYS,
             "typical" => self.uses_ring(),
+            "all-changes" => self.sums_up_changes(),
             _ => true,
         }
     }
 
     fn caveats(&self) -> Vec<(Setting, String)> {
         let mut caveats = Vec::new();
+        let target = self.resize_target as usize;
+        if target > 0 && target.abs_diff(self.servers) > MOST_STEPS {
+            let text = format!("One resize adds or removes at most {MOST_STEPS} servers.");
+            caveats.push((Setting::ResizeTarget, text));
+        }
+
         if self.placement != KeyPlacement::Cassandra {
             return caveats;
         }
         if self.allocation == Allocation::Allocated {
-            caveats = self.allocator_caveats();
+            caveats.extend(self.allocator_caveats());
         }
         if self.data_gb > 0 && self.initial_points() >= MOST_RANGES {
             let limit = number(MOST_RANGES);
@@ -281,6 +296,7 @@ impl SettingRules for Settings {
             Setting::Names,
             Setting::Racks,
             Setting::DataGb,
+            Setting::ResizeTarget,
         ])
     }
 }
@@ -316,6 +332,13 @@ impl Settings {
     pub fn initial_points(&self) -> usize {
         self.servers * self.vnodes as usize
     }
+
+    /// Whether the picture has a card about all changes. With a few keys, it explains each change
+    /// by itself.
+    pub fn sums_up_changes(&self) -> bool {
+        self.keys as usize > FEW_KEYS || self.data_gb > 0
+    }
+
     /// The name of the example's server with this index.
     pub fn server_name(&self, index: usize) -> String {
         let name = self.plain_server_name(index);
@@ -335,7 +358,7 @@ impl Settings {
         }
     }
 
-    /// The size of the data without replicas, if the run is to count bytes.
+    /// The size of the data without replicas, if the run is to count the bytes of each range.
     pub fn data_bytes(&self) -> Option<u64> {
         let counts_bytes = self.placement == KeyPlacement::Cassandra && self.data_gb > 0;
         counts_bytes.then_some(u64::from(self.data_gb) * GB)

@@ -110,12 +110,15 @@ impl Subjects for World {
             let name = server.shown_name();
             match server.state {
                 State::Down => text += &format!(" {name} is down."),
-                State::Leaving(_) => text += &format!(" {name} hands its keys over."),
+                State::Leaving => text += &format!(" {name} hands its keys over."),
                 State::Up | State::Left => {}
             }
         }
         if is_handing_over && self.copied() > 0 {
             text += &format!(" The handover sends {} to other servers.", unit.text(self.copied()));
+        }
+        if self.totals.changes > 1 {
+            text += &format!(" {}", self.whole_change_text());
         }
         text
     }
@@ -149,7 +152,7 @@ impl World {
                 format!("{}, {} requests/s", self.holdings_text(id), number(server.load))
             }
             State::Up => self.holdings_text(id),
-            State::Leaving(_) => "leaving".into(),
+            State::Leaving => "leaving".into(),
             State::Down => "down".into(),
             State::Left => "has left".into(),
         })

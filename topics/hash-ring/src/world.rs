@@ -19,9 +19,11 @@ use crate::lookup::Lookup;
 use crate::model::{Placement, slots_create};
 use crate::naming::Naming;
 use crate::readouts::Invariant;
+use crate::resize::ResizeStep;
 use crate::servers::{NO_SERVER, Server, State};
 use crate::settings::{Action, Settings};
 use crate::start::{self, Setup};
+use crate::whole_change::Totals;
 use draw::scene::Subject;
 use explainer::report::Violations;
 use explainer::{Event, Names, Simulation, Tone};
@@ -37,6 +39,7 @@ pub(super) enum Pending {
     ServerFails(u16),
     /// An event log entry that describes the next step of a lookup.
     Narration(Event),
+    Resize(ResizeStep),
 }
 
 #[derive(Clone)]
@@ -90,6 +93,9 @@ pub struct World {
     pub is_handing_over: bool,
     /// The number of replicas that all completed handovers have sent.
     pub handed_over: usize,
+    pub totals: Totals,
+    /// The world before any action. `None` in that world itself.
+    start: Option<Rc<World>>,
 
     /// The latest lookup that the reader has asked for.
     pub lookup: Option<Rc<Lookup>>,
@@ -130,6 +136,7 @@ impl Simulation for World {
         world.announce_start();
         world.update_checks(0, None);
         world.schedule_overload_failures(0);
+        world.start = Some(Rc::new(world.clone()));
         world
     }
 
@@ -142,6 +149,7 @@ impl Simulation for World {
                     self.trace_lookup(at);
                 }
                 Pending::ServerFails(id) => self.fail_from_overload(at, id),
+                Pending::Resize(step) => self.take_resize_step(at, step),
             }
         }
     }
@@ -246,12 +254,19 @@ impl World {
             handover_ends_at: 0,
             is_handing_over: false,
             handed_over: 0,
+            totals: Totals::default(),
+            start: None,
             lookup: None,
             queue: Queue::default(),
             events: Rc::default(),
             violations: Violations::default(),
             revision,
         }
+    }
+
+    /// The world before any action.
+    pub fn start(&self) -> &World {
+        self.start.as_deref().unwrap_or(self)
     }
 
     pub fn settings(&self) -> &Settings {

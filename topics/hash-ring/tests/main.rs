@@ -17,6 +17,7 @@ mod skipped_actions;
 mod truth;
 mod versions;
 mod what_ifs;
+mod whole_change;
 mod wrapped;
 
 use testkit::facts::RunFacts;

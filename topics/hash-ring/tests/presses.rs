@@ -3,6 +3,7 @@
 //! A run is opened from the query of its link. Actions such as `crash(2)` name servers by their
 //! number, and `hot(25)` sends 25% of the requests to one key.
 
+use super::cassandra::stored;
 use super::numbers::texts;
 use super::ring::open;
 use crate::settings::Setting;
@@ -75,7 +76,7 @@ fn ten_servers_join_in_one_change() {
     for placement in ["ring", "ketama", "jump", "rendezvous", "redis"] {
         let query = format!("servers=3&placement={placement}");
         let together = pressed(&query, &["add-many(10)"]);
-        assert_eq!(together.describe(), pressed(&query, &["add"; 10]).describe());
+        assert_eq!(stored(&*together), stored(&*pressed(&query, &["add"; 10])));
         assert!(
             together.checks().iter().all(|check| check.verdict == Verdict::Holds),
             "{placement}"

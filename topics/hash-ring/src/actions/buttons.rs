@@ -8,6 +8,7 @@ use crate::settings::{Action, KeyPlacement};
 use crate::subjects;
 use crate::world::World;
 use explainer::ActionButton;
+use explainer::words::count;
 
 type Button = ActionButton<Action>;
 
@@ -36,7 +37,7 @@ pub fn for_world(world: &World) -> Vec<Button> {
                 buttons.extend(for_server.into_iter().map(|button| button.about(subject)));
             }
             State::Down | State::Left => buttons.push(restart(world, id).about(subject)),
-            State::Leaving(_) => {}
+            State::Leaving => {}
         }
     }
 
@@ -50,6 +51,11 @@ pub fn for_world(world: &World) -> Vec<Button> {
         && world.product(world.setup.keys.get(hot_key.id)).is_some()
     {
         buttons.push(toggle_spike(world, hot_key));
+    }
+    let size = world.settings().resize_target;
+    if size > 0 && size as usize != world.live.len() {
+        let label = format!("Resize to {}", count(size, "server"));
+        buttons.push(without_shortcut(label, Action::Resize(size)));
     }
     buttons
 }

@@ -8,7 +8,6 @@ mod buttons;
 use crate::assignment::{HotKey, MAX_HOT_PERCENT};
 use crate::cassandra::choose_tokens;
 use crate::change::{Cause, Edit};
-use crate::handover::HANDOVER_TIME;
 use crate::lookup::Lookup;
 use crate::servers::{MAX_SERVERS, NORMAL_WEIGHT, Server, State};
 use crate::settings::{Action, KeyPlacement, Setting};
@@ -33,7 +32,11 @@ impl Actions for World {
     fn contradicts(action: &Action, setting: Setting) -> bool {
         let changes_server_count = matches!(
             action,
-            Action::Add | Action::AddMany(_) | Action::Leave(_) | Action::Restart(_)
+            Action::Add
+                | Action::AddMany(_)
+                | Action::Resize(_)
+                | Action::Leave(_)
+                | Action::Restart(_)
         );
         setting == Setting::Servers && changes_server_count
     }
@@ -42,7 +45,7 @@ impl Actions for World {
         vec![Setting::Servers.to(self.live.len())]
     }
 
-    /// An action waits for the current handover, so that its keys are seen and counted alone.
+    /// An action waits for the current handover or resize, so that its keys are seen and counted alone.
     fn ready_at(&self, now: Micros, action: &Action) -> Micros {
         // A change must come after the latest lookup. At the same moment, the picture would show
         // only the lookup.
@@ -50,18 +53,23 @@ impl Actions for World {
             Some(lookup) => now.max(lookup.at + MS),
             None => now,
         };
-        let Some(change) = self.change_under_way(earliest) else { return earliest };
 
         // In these two races, waiting would change the outcome.
-        let races_repair = change.cause.is_crash() && matches!(action, Action::Crash(_));
+        let is_repairing =
+            self.change_under_way(earliest).is_some_and(|change| change.cause.is_crash());
+        let races_repair = is_repairing && matches!(action, Action::Crash(_));
         let races_overload = self.up().any(|(_, server)| server.is_overloaded());
-        if races_repair || races_overload { earliest } else { self.handover_ends_at }
+        if races_repair || races_overload {
+            return earliest;
+        }
+        earliest.max(self.resize_ends_at().unwrap_or(self.handover_ends_at))
     }
 
     fn act(&mut self, at: Micros, action: &Action) -> Result<(), String> {
         match action {
             Action::Add => self.join_new_servers(at, 1),
             Action::AddMany(count) => self.join_new_servers(at, *count),
+            Action::Resize(size) => self.resize(at, *size),
             Action::AddAt(degrees) => self.join_at_angle(at, *degrees),
             Action::Restart(number) => self.restart(at, self.server_id(*number)?),
             Action::Leave(number) => self.leave(at, self.running_server_id(*number)?),
@@ -102,7 +110,7 @@ impl World {
         let id = self.server_id(number)?;
         let state = match self.servers[usize::from(id)].state {
             State::Up => return Ok(id),
-            State::Leaving(_) => "is leaving",
+            State::Leaving => "is leaving",
             State::Down => "is down",
             State::Left => "has left",
         };
@@ -110,7 +118,7 @@ impl World {
         Err(format!("this action needs a running server, but {name} {state}"))
     }
 
-    fn join_new_servers(&mut self, at: Micros, count: u32) -> Result<(), String> {
+    pub(super) fn join_new_servers(&mut self, at: Micros, count: u32) -> Result<(), String> {
         within(count, 1..=MOST_NEWCOMERS, "the number of new servers")?;
         if count > 1 && self.settings().placement == KeyPlacement::Cassandra {
             return Err("Cassandra’s nodes cannot join together: add one at a time".into());
@@ -177,14 +185,14 @@ impl World {
         Ok(())
     }
 
-    fn leave(&mut self, at: Micros, id: u16) -> Result<(), String> {
+    pub(super) fn leave(&mut self, at: Micros, id: u16) -> Result<(), String> {
         if self.live.len() <= 1 {
             let reason = "the last server cannot leave, because no other could take its keys";
             return Err(reason.into());
         }
 
         let server = &mut self.servers[usize::from(id)];
-        server.state = State::Leaving(at + HANDOVER_TIME);
+        server.state = State::Leaving;
         server.fails_at = None;
         self.cancel_scheduled_failures(&[id]);
         self.apply_change(at, Cause::Leave(id), self.slots_after_leave(id));

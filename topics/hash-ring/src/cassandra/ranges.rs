@@ -4,14 +4,15 @@
 //! with a replica). The data is assumed to lie evenly around the ring, so a range's bytes are in
 //! proportion to its length.
 
+use crate::amounts::MIB;
 use crate::handover::senders_and_receivers;
 use crate::servers::NO_SERVER;
+use crate::whole_change::add_gains;
 use crate::world::World;
 
 /// A ring with more ranges is too slow to measure after each change. The run then counts its keys.
 pub const MOST_RANGES: usize = 100_000;
 const MOST_REPLICAS: usize = 5;
-const MIB: f64 = 1_048_576.0;
 
 /// Server ids, padded with `NO_SERVER`.
 type Holders = [u16; MOST_REPLICAS];
@@ -101,13 +102,8 @@ impl Ranges {
         let mut volumes = vec![Volume::default(); world.servers.len()];
         let mut lost_bytes = 0;
 
-        let mut bytes_to_start = 0;
-        for range in &mut ranges {
-            // Taking differences of rounded totals makes the ranges add up to `data_bytes` exactly.
-            let bytes_to_end = bytes_up_to(range.end, data_bytes);
-            let bytes = bytes_to_end - bytes_to_start;
-            bytes_to_start = bytes_to_end;
-
+        let sizes = sizes_of(&ranges, data_bytes);
+        for (range, bytes) in ranges.iter_mut().zip(sizes) {
             let old_holders = range.reassign(world, previous_handover);
             let streams =
                 senders_and_receivers(&old_holders, &range.holders, |id| world.has_data(id));
@@ -152,6 +148,23 @@ impl Ranges {
         Some(ranges)
     }
 
+    /// The bytes that each server has now and did not have in `earlier`, by its id.
+    pub fn gained_since(&self, earlier: &Ranges, data_bytes: u64) -> Vec<u64> {
+        let mut gained = vec![0; self.volumes.len()];
+        for (range, bytes) in self.ranges.iter().zip(sizes_of(&self.ranges, data_bytes)) {
+            // Ranges are only ever cut, so each lies within an earlier one.
+            let index = earlier.ranges.partition_point(|old| old.end < range.end);
+            if !range.is_lost {
+                add_gains(&mut gained, &earlier.ranges[index].holders, &range.holders, bytes);
+            }
+        }
+        gained
+    }
+
+    pub fn volumes(&self) -> &[Volume] {
+        &self.volumes
+    }
+
     pub fn volume_of(&self, id: u16) -> Volume {
         self.volumes.get(usize::from(id)).copied().unwrap_or_default()
     }
@@ -184,6 +197,19 @@ impl Ranges {
     pub fn memory_bytes(&self) -> usize {
         size_of_val(&self.ranges[..]) + size_of_val(&self.volumes[..])
     }
+}
+
+/// The bytes of each range. They are differences of rounded totals, and so add up to `data_bytes`
+/// exactly.
+fn sizes_of(ranges: &[Range], data_bytes: u64) -> Vec<u64> {
+    let mut sizes = Vec::with_capacity(ranges.len());
+    let mut bytes_to_start = 0;
+    for range in ranges {
+        let bytes_to_end = bytes_up_to(range.end, data_bytes);
+        sizes.push(bytes_to_end - bytes_to_start);
+        bytes_to_start = bytes_to_end;
+    }
+    sizes
 }
 
 /// The part of `data_bytes` that lies at the positions from 0 to `end`, out of 2^64.

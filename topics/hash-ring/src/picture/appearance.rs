@@ -97,7 +97,7 @@ impl Picture<'_> {
         let stands_out = holds_traced_key || self.highlighted_server() == Some(id);
         match self.world.state_of(id) {
             Some(State::Down) => Look::Down,
-            Some(State::Leaving(_) | State::Left) => Look::Ghost(self.colour(id)),
+            Some(State::Leaving | State::Left) => Look::Ghost(self.colour(id)),
             // A new server that is being dragged onto the ring has no state yet.
             Some(State::Up) | None if stands_out => Look::Solid(self.colour(id)),
             Some(State::Up) | None => Look::Tinted(self.colour(id)),

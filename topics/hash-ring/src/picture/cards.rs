@@ -1,6 +1,6 @@
 //! The comparison card beside a ring. It shows what hash mod N would have moved in the latest
 //! change. In a run that counts Cassandra's bytes, it shows how even the servers were before and
-//! after that change.
+//! after that change. Another card, under the picture, sums up all changes.
 
 use super::Picture;
 use super::layout::{ServerForm, places_with_spare};
@@ -56,6 +56,13 @@ pub fn balance_card_height(sketch: &Sketch, world: &World, width: f32) -> f32 {
 }
 
 impl Picture<'_> {
+    pub(super) fn draw_summary_card(&self, sketch: &mut Sketch) {
+        if let Some((card, text)) = &self.layout.summary {
+            draw_card_background(sketch, *card);
+            sketch.label(text.clone(), Place::inside(card.padded(sketch.space.medium, 0.0)));
+        }
+    }
+
     pub(super) fn draw_comparison(&self, sketch: &mut Sketch) {
         if self.layout.comparison.is_empty() {
             return;

@@ -3,7 +3,7 @@
 
 use super::Picture;
 use crate::cassandra::ranges::{Ranges, Volume};
-use crate::handover::{HANDOVER_TIME, TRANSFER_TIME, Transfer};
+use crate::handover::Transfer;
 use crate::world::World;
 use draw::motion::{between, ease};
 use sim::{MS, Micros};
@@ -30,8 +30,9 @@ pub fn first_transfer_of(world: &World, rank: u32) -> Option<(usize, &Transfer)>
 /// How far the `nth` of `count` keys has come, from 0 to 1. They leave one after the other.
 pub fn transfer_progress(world: &World, at: Micros, nth: usize, count: usize) -> f32 {
     let Some(change) = world.change_under_way(at) else { return 1.0 };
-    let departure_period = (HANDOVER_TIME - TRANSFER_TIME).min(LONGEST_WAIT * count as u64);
-    let flight_time = HANDOVER_TIME - departure_period;
+    let handover_time = world.handover_ends_at - change.at;
+    let departure_period = (handover_time / 2).min(LONGEST_WAIT * count as u64);
+    let flight_time = handover_time - departure_period;
     let departure = change.at + nth as u64 * departure_period / count.max(1) as u64;
     ease(between(at, departure, departure + flight_time))
 }

@@ -3,7 +3,7 @@
 //! - A small run shows each key as a disc on the ring, and each server as an icon on it.
 //! - A large one shows keys as dots inside the ring, and lists the servers beside it.
 //! - Without a ring, the keys lie in a pile for each server.
-//! - Some lesson steps replace all this with a `close_up` of one mechanism.
+//! - Some lesson steps and questions replace all this with a `close_up` of one mechanism.
 //!
 //! `layout` chooses the form and divides the room. The other modules each draw one element, as
 //! methods of `Picture`.
@@ -86,6 +86,10 @@ explainer::parts! {
         Rule = Part::for_steps("rule"),
         /// The lookup of a client that has not yet heard of the newest server.
         OldList = Part::for_steps("old-list"),
+        /// After several changes, a card under the picture sums them up.
+        AllChanges = Part::button("all-changes", "All changes together").shown_first(),
+        /// The close-up of the whole change.
+        BeforeAndAfter = Part::for_steps("before-after"),
     }
 }
 
@@ -188,6 +192,7 @@ impl<'a> Picture<'a> {
         }
         self.draw_comparison(&mut sketch);
         self.draw_typical_range(&mut sketch);
+        self.draw_summary_card(&mut sketch);
         self.draw_handover_arrows(&mut sketch);
 
         if let Some(ring) = &self.layout.ring {

@@ -1,5 +1,5 @@
 //! The *readouts*: the numbers that the page shows beside the picture. Most say how much the latest
-//! change has moved, or how evenly the servers share the data.
+//! change or all changes have moved, or how evenly the servers share the data.
 //!
 //! Each has a key, by which lessons, exercises and charts refer to it. A readout with an empty
 //! label exists only for these.
@@ -7,6 +7,7 @@
 mod chart;
 mod checks;
 mod ranking;
+mod whole_change;
 
 pub use checks::Invariant;
 
@@ -64,6 +65,7 @@ impl Readouts for World {
             readouts.extend(self.shop_readouts(change));
             readouts.extend(self.exercise_readouts());
         }
+        readouts.extend(self.whole_change_readouts());
         readouts.extend(self.question_readouts());
         readouts
     }

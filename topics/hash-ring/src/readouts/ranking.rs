@@ -9,6 +9,8 @@ use explainer::{KeyResult, Ranked, Readout};
 /// The labels of the results, by the keys of their readouts.
 const RANKING: &[Ranked] = &[
     Ranked::lower_is_better("handed-over", "keys moved in all"),
+    Ranked::lower_is_better("all-data", "data streamed in all"),
+    Ranked::lower_is_better("all-hours", "least time for all"),
     Ranked::neutral("streamed", "last handover’s data"),
     Ranked::neutral("hours", "least streaming time"),
     Ranked::lower_is_better("lost", "keys lost"),
@@ -36,6 +38,9 @@ impl World {
             results.push(count("lost", self.lost.len()));
             results.push(count("handed-over", self.handed_over));
         }
+
+        let whole_change = self.whole_change_readouts().into_iter();
+        results.extend(whole_change.filter(|readout| !readout.label.is_empty()));
 
         // Losing data can make servers emptier and more even, which is no gain.
         if self.lost_amount() == 0 {

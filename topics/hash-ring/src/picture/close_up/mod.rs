@@ -1,6 +1,7 @@
 //! *Close-ups*: pictures of one mechanism, which replace the ordinary picture in the lesson steps
 //! about it. This file chooses the close-up, and has the elements that several of them share.
 
+mod before_and_after;
 mod hot_key;
 mod jumps;
 mod owners_load;
@@ -15,6 +16,7 @@ use crate::lookup::Lookup;
 use crate::model::{Placement, slots_create};
 use crate::settings::{KeyPlacement, MaglevTable};
 use crate::start;
+use crate::whole_change::WholeChange;
 use crate::world::World;
 use draw::motion::between;
 use draw::scene::Scene;
@@ -35,6 +37,7 @@ const COLUMN_SHARE: f32 = 0.66;
 const KEY_SHARE: f32 = 0.07;
 
 pub enum CloseUp {
+    BeforeAndAfter(WholeChange),
     HotKey(HotKeyFlow),
     /// With the ids of all servers, in clockwise order.
     Replicas(Vec<u16>),
@@ -47,8 +50,11 @@ pub enum CloseUp {
 }
 
 impl CloseUp {
-    /// `None` unless the lesson step asks for a close-up, and the run suits it.
+    /// `None` unless the view asks for a close-up, and the run suits it.
     pub fn new(world: &World, view: &View) -> Option<CloseUp> {
+        if shows(view, Extra::BeforeAndAfter) {
+            return Some(CloseUp::BeforeAndAfter(world.whole_change()));
+        }
         if world.servers.len() > MOST_SERVERS {
             return None;
         }
@@ -118,6 +124,7 @@ impl Picture<'_> {
     pub(super) fn close_up_scene(&self, close_up: &CloseUp) -> Scene {
         let mut sketch = Sketch::new(self.view);
         match (close_up, self.world.lookup.as_deref()) {
+            (CloseUp::BeforeAndAfter(whole), _) => self.draw_before_and_after(&mut sketch, whole),
             (CloseUp::HotKey(flow), _) => self.draw_hot_key(&mut sketch, flow),
             (CloseUp::Replicas(servers), _) => self.draw_replicas(&mut sketch, servers),
             (CloseUp::Jumps, Some(lookup)) => self.draw_jumps(&mut sketch, lookup),

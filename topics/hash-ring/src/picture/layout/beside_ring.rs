@@ -32,8 +32,8 @@ impl Layout {
         sketch: &Sketch,
         world: &World,
         view: &View,
+        mut room: Area,
     ) -> Area {
-        let mut room = sketch.stage();
         if shows(view, Extra::Typical) && world.typical_peak().is_some() {
             let list = Track::rest().at_least(LINE_HEIGHT * sketch.em * self.list_lines() as f32);
             let line = sketch.lines(1).optional();

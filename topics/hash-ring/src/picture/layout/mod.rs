@@ -19,6 +19,7 @@ use crate::servers::State;
 use crate::settings::KeyPlacement;
 use crate::world::World;
 use explainer::{ShortNames, View};
+use sketch::sizes::LINE_HEIGHT;
 use sketch::{Area, Em, Point, Size, Sketch, Text, Track};
 
 /// Up to this many keys are drawn one by one, with their shapes.
@@ -37,6 +38,8 @@ const RACK_PADDING: Em = Em(0.45);
 const LARGEST_CELL: Em = Em(4.0);
 /// In a narrower picture, one card of stacks would leave the ring too little room.
 const NARROWEST_WITH_CARD: Em = Em(46.0);
+/// The summary of all changes is left out if the rest of the picture would be lower than this.
+const LOWEST_ABOVE_SUMMARY: Em = Em(15.0);
 const TABLE_HEIGHT: Em = Em(1.3);
 
 /// How the servers are shown, apart from their points on a ring.
@@ -99,6 +102,8 @@ pub struct Layout {
     pub typical_range: Area,
     /// The arrows of a handover, left of the rows.
     pub arrows: Area,
+    /// The card that sums up all changes, and its text.
+    pub summary: Option<(Area, Text)>,
 }
 
 impl Layout {
@@ -118,10 +123,11 @@ impl Layout {
         };
 
         let sketch = Sketch::new(view);
+        let room = layout.place_summary(&sketch, world, view);
         if world.settings().uses_ring() {
-            layout.place_ring(&sketch, world, view);
+            layout.place_ring(&sketch, world, view, room);
         } else {
-            layout.divide_without_ring(&sketch, world);
+            layout.divide_without_ring(&sketch, world, room);
         }
         match layout.form {
             ServerForm::Stacks => layout.place_stacks(&sketch, world, view),
@@ -150,8 +156,30 @@ impl Layout {
             || is_near(self.heading)
     }
 
-    fn place_ring(&mut self, sketch: &Sketch, world: &World, view: &View) {
-        let room = self.divide_beside_ring(sketch, world, view);
+    /// Returns the room that is left above the summary.
+    fn place_summary(&mut self, sketch: &Sketch, world: &World, view: &View) -> Area {
+        let stage = sketch.stage();
+        let is_wanted = shows(view, Extra::AllChanges) && world.settings().sums_up_changes();
+        if !is_wanted || world.totals.changes < 2 {
+            return stage;
+        }
+
+        let text = Text::new(&world.whole_change_text()).small().wrapping();
+        let margins = 2.0 * sketch.space.medium;
+        let card = Track::fixed(sketch.height_of(&text, stage.w - margins) + margins).optional();
+        // Rows need a line each, and there may be a note of two lines above them.
+        let rows = if self.form == ServerForm::Rows { self.shown_servers.len() } else { 0 };
+        let list_height = LINE_HEIGHT * sketch.em * (rows + 2) as f32;
+        let rest = Track::rest().at_least(list_height.max(LOWEST_ABOVE_SUMMARY * sketch.em));
+        let [room, card] = stage.rows(sketch.space.small, [rest, card]);
+        if !card.is_empty() {
+            self.summary = Some((card, text));
+        }
+        room
+    }
+
+    fn place_ring(&mut self, sketch: &Sketch, world: &World, view: &View, room: Area) {
+        let room = self.divide_beside_ring(sketch, world, view, room);
         let mut ring = Ring::new(sketch, world, room, shows(view, Extra::Spare));
         self.dragged = view.drag.and_then(|drag| DraggedServer::new(world, &ring, drag));
         if let Some(dragged) = self.dragged {
@@ -160,13 +188,12 @@ impl Layout {
         self.ring = Some(ring);
     }
 
-    fn divide_without_ring(&mut self, sketch: &Sketch, world: &World) {
+    fn divide_without_ring(&mut self, sketch: &Sketch, world: &World, room: Area) {
         use KeyPlacement::*;
         let has_table = matches!(world.settings().placement, Redis | Maglev | MaglevXx);
         let table = Track::fixed(TABLE_HEIGHT * sketch.em).only_if(has_table);
         let tracks = [sketch.note_row(2), table, Track::rest()];
-        [self.note, self.table, self.server_list] =
-            sketch.stage().rows(sketch.space.medium, tracks);
+        [self.note, self.table, self.server_list] = room.rows(sketch.space.medium, tracks);
     }
 
     fn place_stacks(&mut self, sketch: &Sketch, world: &World, view: &View) {

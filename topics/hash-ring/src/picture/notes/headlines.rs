@@ -123,13 +123,22 @@ impl Picture<'_> {
             self.world.busiest_receiver().map(|(_, rate)| rate_text(rate)).unwrap_or_default();
         let relieved_rack = self.relieved_rack_suffix();
         let in_time = format!("in ≥\u{a0}{time}");
-        let wordings = vec![
-            format!("streamed, in at least {time}, at {rate} into one server{relieved_rack}"),
-            format!("{in_time}, at {rate} into one server{relieved_rack}"),
-            format!("{in_time}, at\u{a0}{rate} inbound"),
-            format!("≥\u{a0}{time} {rate}"),
-            in_time,
-        ];
+        let wordings = if self.world.totals.changes > 1 {
+            // The number must not pass for that of all changes.
+            vec![
+                format!("streamed in the last change, in at least {time}{relieved_rack}"),
+                format!("in the last change, {in_time}"),
+                "last change".into(),
+            ]
+        } else {
+            vec![
+                format!("streamed, in at least {time}, at {rate} into one server{relieved_rack}"),
+                format!("{in_time}, at {rate} into one server{relieved_rack}"),
+                format!("{in_time}, at\u{a0}{rate} inbound"),
+                format!("≥\u{a0}{time} {rate}"),
+                in_time,
+            ]
+        };
         Note { head: arrived, wordings, headline_colour: Some(Token::Ink) }
     }
 
