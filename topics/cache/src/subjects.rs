@@ -186,6 +186,9 @@ impl World {
 
         for (id, node) in (0..).zip(&self.nodes) {
             text += &format!("{}: {}. ", self.naming.cache_capitalised(id), self.node_state(node));
+            if self.has_tiles() {
+                continue;
+            }
             for list in node.cache.lists() {
                 if list.ghost || list.entries.is_empty() {
                     continue;

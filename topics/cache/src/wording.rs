@@ -57,9 +57,11 @@ pub fn rough_bytes(bytes: f64) -> String {
     format!("{}\u{a0}{unit}", rough_number(number))
 }
 
-/// A share from 0 to 1, as a [`rough_number`] with “%”. Near 100%, it keeps its decimals.
+/// A share from 0 to 1, as a [`rough_number`] with “%”. Close to 0 or 1, it is written as by
+/// [`share`], and so never rounded to either.
 pub fn rough_share(value: f64) -> String {
-    if value > 0.99 && value < 1.0 { share(value) } else { rough_number(100.0 * value) + "%" }
+    let is_near_an_end = (value > 0.0 && value < 1e-8) || (value > 0.99 && value < 1.0);
+    if is_near_an_end { share(value) } else { rough_number(100.0 * value) + "%" }
 }
 
 /// A time of a run: “24.0 ms”, and from ten seconds on as [`rounded_time`].

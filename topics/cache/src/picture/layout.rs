@@ -240,7 +240,7 @@ impl Layout {
         let is_phone = sketch.size == Size::Phone;
         let is_high = world.capacity > LONGEST_ROW
             || world.settings().eviction == Eviction::Clock
-            || nodes > tiles::MOST_SHELVES;
+            || world.has_tiles();
         let highest_shelf = if is_high {
             body.h
         } else if world.capacity <= MOST_LARGE_PRODUCTS {

@@ -41,7 +41,7 @@ pub struct Section<'a> {
 /// Draws all cache nodes, and returns where each cached key is.
 pub fn draw(sketch: &mut Sketch, picture: &Picture) -> Vec<Shelved> {
     let Picture { world, layout, .. } = picture;
-    if world.nodes.len() > tiles::MOST_SHELVES {
+    if world.has_tiles() {
         return tiles::draw(sketch, picture);
     }
     let mut shelved = Vec::new();

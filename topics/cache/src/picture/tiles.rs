@@ -3,6 +3,7 @@
 
 use super::{Picture, Shelved, pieces};
 use crate::subjects;
+use crate::world::World;
 use draw::scene::Token;
 use explainer::words::count;
 use sketch::sizes::{CELL_CORNER, HAIRLINE, THICK};
@@ -11,6 +12,13 @@ use sketch::{Area, Grid, Look, Place, Sketch, Style, Text, WIRE, tint};
 /// More nodes than this are drawn as tiles.
 pub const MOST_SHELVES: usize = 4;
 const GAP_PX: f32 = 3.0;
+
+impl World {
+    /// Whether the nodes are too many to show their entries.
+    pub(crate) fn has_tiles(&self) -> bool {
+        self.settings().shards() > MOST_SHELVES as u64 && self.settings().has_cache()
+    }
+}
 
 pub fn grid(area: Area, nodes: usize) -> Grid {
     area.packed(nodes, 1.0, GAP_PX)

@@ -113,7 +113,7 @@ impl SteadyCache {
     pub fn capacity_in_words(&self) -> String {
         match self.settings().steady_capacity() {
             None => "no evictions".into(),
-            Some(entries) => format!("LRU with room for {}", abbreviated(entries as f64)),
+            Some(entries) => format!("LRU for {} entries", abbreviated(entries as f64)),
         }
     }
 

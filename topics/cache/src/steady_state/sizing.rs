@@ -14,7 +14,7 @@ const COMPARED_PERCENTAGES: [u64; 5] = [50, 80, 90, 95, 99];
 const HEADINGS: [[&str; 2]; 4] = [
     ["memory", "memory"],
     ["entries", "entries"],
-    ["top keys with these reads", "top keys"],
+    ["top keys (the minimum)", "top keys"],
     ["misses a second", "misses/s"],
 ];
 

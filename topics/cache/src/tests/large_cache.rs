@@ -49,23 +49,27 @@ fn random_case(random: &mut Stream) -> String {
 
     let nodes = [1, 1, 4, 16, 64][random.below(5) as usize];
     if nodes <= 4 && random.below(3) == 0 {
-        // A run's values have many sizes, with a mean of 824 bytes.
-        return query
-            + &format!("&nodes={nodes}&unit=bytes&capacity={}&memory=1&entry=824", 1_000 / nodes);
+        return query + &format!("&nodes={nodes}&unit=bytes&capacity={}&memory=1", 1_000 / nodes);
     }
     let capacity = (50 + random.below(keys * 3 / 4)) / nodes;
     let capacity = capacity.max(20);
     query + &format!("&nodes={nodes}&capacity={capacity}&entries={}", capacity * nodes)
 }
 
+/// A run draws the size of each value, and the steady state is told only their mean.
+fn mean_entry_size(world: &World) -> u32 {
+    let keys = world.setup.keys;
+    let total: u32 = (0..keys).map(|key| world.size(key)).sum();
+    (total + keys / 2) / keys
+}
+
 /// The hit ratio of a run in per cent, without its first third. The warm-up has no writes.
-fn exact_hit_ratio(query: &str, seed: u64) -> f64 {
-    let (settings, _) = parse_query(&format!("{LONG_RUN}&{query}"));
-    let mut world = World::new(&settings, seed, &Default::default());
-    world.advance(settings.workload_length() / 3);
+fn exact_hit_ratio(mut world: World) -> f64 {
+    let length = world.settings().workload_length();
+    world.advance(length / 3);
     let early_hits = world.stats().hits;
     let early_lookups = world.cache_lookups();
-    world.advance(settings.workload_length());
+    world.advance(length);
     100.0 * (world.stats().hits - early_hits) as f64
         / (world.cache_lookups() - early_lookups) as f64
 }
@@ -79,8 +83,11 @@ fn the_hit_ratio_is_within_two_points_of_exact_runs() {
     let mut faults = Vec::new();
     for _ in 0..tier::count(100) {
         let query = random_case(&mut random);
-        let formula = readout(&steady(&format!("{query}&report=loss")), "hits");
-        let exact = exact_hit_ratio(&query, random.next_u64());
+        let (settings, _) = parse_query(&format!("{LONG_RUN}&{query}"));
+        let world = World::new(&settings, random.next_u64(), &Default::default());
+        let entry = mean_entry_size(&world);
+        let formula = readout(&steady(&format!("{query}&entry={entry}&report=writes")), "hits");
+        let exact = exact_hit_ratio(world);
         errors.push((formula - exact).abs());
         if (formula - exact).abs() > 2.0 {
             faults.push(format!("{query}: {formula:.1} by formula, {exact:.1} in a run"));
