@@ -53,16 +53,13 @@ fn figure(
     };
     let read =
         link(&address::article(figure.topic)).class("to-read").label(&format!("Read: {name}"));
-    let bar =
-        div("headline-bar")
-            .children(presses.first().map(|(label, _)| {
-                handle::HEADLINE_BUTTON.button().class("needs-program").text(label)
-            }))
-            .children([
-                tag("p").text(about),
-                read.text("Read").child(tag("span").text(": ").text(name)),
-                play_button(),
-            ]);
+    let button = handle::HEADLINE_BUTTON.button().class("needs-program");
+    let press = presses.first().map(|(label, _)| button.text(label));
+    let bar = div("headline-bar").children(press).children([
+        tag("p").text(about),
+        read.text("Read").child(tag("span").text(": ").text(name)),
+        play_button(),
+    ]);
     handle::HEADLINE.div().child(frame(still)).child(bar)
 }
 
