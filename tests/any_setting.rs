@@ -172,10 +172,10 @@ fn figures() -> Vec<(String, &'static Entry, &'static Step)> {
     let mut figures = Vec::new();
     for entry in topics() {
         let outline = Outline::of((entry.lessons)());
-        let lessons = outline.in_short.into_iter().chain(outline.main).chain(outline.offered());
+        let lessons = outline.in_short.into_iter().chain(outline.main).chain(outline.deeper);
         for lesson @ Lesson { slug, .. } in lessons {
-            for (index, step) in lesson.article_steps() {
-                let address = format!("#/{}?lesson={slug}.{}", entry.meta.slug, index + 1);
+            for step in lesson.article_steps() {
+                let address = format!("#/{}?lesson={slug}.{}", entry.meta.slug, step.name);
                 figures.push((address, entry, step));
             }
         }

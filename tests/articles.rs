@@ -2,7 +2,7 @@
 
 use explainer::lesson::{Outline, StepRun, control, glossary, parse, write};
 use explainer::snapshots::Screen;
-use explainer::{Parts, View};
+use explainer::{Parts, StepName, View};
 use moving_parts::article::{self, Pictures, Stills};
 use moving_parts::explainers::{TOPICS, find};
 use moving_parts::markup::{Words, address, escaped};
@@ -18,7 +18,7 @@ fn every_term_has_a_definition_and_a_step_that_teaches_it() {
         let step = lessons
             .iter()
             .find(|lesson| lesson.slug == slug)
-            .and_then(|lesson| lesson.steps.get(number - 1))
+            .and_then(|lesson| lesson.live_step(StepName(number)))
             .expect(&term.name);
         assert!(
             step.is_in_article() || number > 1,
@@ -43,8 +43,8 @@ fn every_step_has_its_figure_or_a_forwarding_link_on_the_main_page() {
         for lesson in Outline::of((topic.entry.lessons)()).chapters() {
             let page =
                 pages.iter().find(|page| page.name == address::page_of(slug, lesson)).unwrap();
-            for (index, step) in lesson.steps.iter().enumerate() {
-                let id = format!("/{slug}/{}.{}", lesson.slug, index + 1);
+            for step in lesson.steps {
+                let id = format!("/{slug}/{}.{}", lesson.slug, step.name);
                 for html in [&pages[0].html, &page.html] {
                     assert_eq!(html.matches(&format!(" id=\"{id}\"")).count(), 1, "{id}");
                 }
@@ -54,7 +54,8 @@ fn every_step_has_its_figure_or_a_forwarding_link_on_the_main_page() {
                 };
                 if !step.is_in_article() {
                     assert!(
-                        index == 0 || leads_to(escaped(&link::write(&lesson.link(index)))),
+                        step.name == StepName::DEFAULT
+                            || leads_to(escaped(&link::write(&lesson.link(step.name)))),
                         "{id}"
                     );
                     continue;
@@ -239,7 +240,7 @@ fn a_step_that_ends_before_its_solution_works_gets_a_later_end_suggested() {
 fn a_label_that_has_the_answer_is_not_shown_beside_the_question() {
     use explainer::fact::{Evidence, evidence};
     let entry = find("quorum").unwrap();
-    let step = &(entry.lessons)().iter().find(|lesson| lesson.slug == "repair").unwrap().steps[1];
+    let step = explainer::lesson::archive::step_named(entry, "repair", 2).unwrap();
     let figure = evidence(&*explainer::handout::run(entry, step), step, &[]).unwrap();
     assert_eq!(figure.clone().hidden(step, "3"), None);
     let Some(Evidence::Readout(shown)) = figure.hidden(step, "2") else {

@@ -123,7 +123,12 @@ fn practice_asks_what_is_due_or_has_been_read() {
             .iter()
             .any(|turn| turn.exercise == *last)
     );
-    progress.visit(LessonRef::Ours { topic: "quorum".into(), slug: "majority".into() }, "", 0, 0);
+    progress.visit(
+        LessonRef::Ours { topic: "quorum".into(), slug: "majority".into() },
+        "",
+        explainer::StepName(1),
+        0,
+    );
     let read = worth_asking(&ours, &progress, 1);
     assert!(!read.is_empty() && read.iter().all(|exercise| exercise.topic == "quorum"));
 }

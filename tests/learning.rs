@@ -1,6 +1,7 @@
 //! Own lessons, drafts, courses and progress. Users have stored such files, so those in `samples/`
 //! never change: a new version of a format adds one.
 
+use explainer::StepName;
 use explainer::lesson::{self, StepRun, authoring, own};
 use moving_parts::explainers::{REGISTRY, find};
 use moving_parts::front::{courses, recaps};
@@ -41,14 +42,14 @@ fn a_stored_lesson_opens_whole_and_its_answer_is_computed() {
     let readouts = explainer::handout::run(find(step.topic).unwrap(), step).readouts();
     assert_eq!(step.ask.as_ref().unwrap().correct_answer(&readouts).unwrap().right, Some(0));
     // The lesson's whole text travels in its links, also within a course.
-    let (mut link, _) = link::parse(&link::write(&lesson.link(1)));
+    let (mut link, _) = link::parse(&link::write(&lesson.link(StepName(2))));
     assert_eq!(
         (link::packed::unpack(&own::take_text(&mut link).unwrap()).as_deref(), &*link.slug),
         (Ok(LESSON), "quorum")
     );
     let in_course = format!(
         "# A course\n\n- [Mine](https://example.org/{}) 5 min\n",
-        link::write(&lesson.link(0))
+        link::write(&lesson.link(StepName(1)))
     );
     assert_eq!(
         course::read(&in_course, &[]).unwrap().sections[0].items[0].lesson,
@@ -81,14 +82,13 @@ fn each_of_our_lessons_can_be_the_start_of_an_own_one() {
     for entry in REGISTRY {
         for ours in (entry.lessons)() {
             let text = lesson::write(&authoring::draft_of(ours));
-            let draft =
-                own::resolve(own::read(&text, "", &slugs()).expect(&text), &[entry]).expect(&text);
+            let draft = own::resolve(own::read(&text, "", &slugs()).expect(&text), &[entry]);
             assert!(draft.steps.iter().all(|step| step.kind == lesson::StepKind::BuiltIn));
             // An edited step is written as a copy, which must lose nothing.
             let text = lesson::write(&draft);
             let copy = own::publish(own::read(&text, "", &slugs()).expect(&text), &text, &|_| None);
-            assert_eq!(copy.steps.len(), ours.reading_order().len());
-            for (copy, (_, step)) in copy.steps.iter().zip(ours.reading_order()) {
+            assert_eq!(copy.steps.len(), ours.steps.len());
+            for (copy, step) in copy.steps.iter().zip(ours.steps) {
                 assert_same_step(entry, copy, step);
             }
         }
@@ -249,7 +249,7 @@ fn stored_progress_opens_whole() {
         progress.unfinished().map(|visit| visit.lesson.fragment(visit.step)).unwrap(),
         "#/raft?v=1&lesson=elect.3"
     );
-    assert_eq!(progress.missed().map(|(_, missed)| missed.step).collect::<Vec<_>>(), [1]);
+    assert_eq!(progress.missed().map(|(_, missed)| missed.step).collect::<Vec<_>>(), [StepName(2)]);
     let (_, refusal) = Progress::read(&PROGRESS.replace("format 1", "format 3"));
     let (_, why) = refusal.unwrap();
     assert!(why.contains("newer version"));
@@ -264,7 +264,7 @@ fn a_missed_prediction_is_settled_only_by_a_right_answer_some_days_later() {
     let mut progress = Progress::default();
     // Answers on a day, and returns the days on which questions are then due.
     let mut answer = |is_right, day: u32| {
-        progress.visit(ours("raft", "elect"), "", 1, day * DAY).answered(
+        progress.visit(ours("raft", "elect"), "", StepName(2), day * DAY).answered(
             "How long?",
             is_right,
             day * DAY,
@@ -280,11 +280,13 @@ fn a_missed_prediction_is_settled_only_by_a_right_answer_some_days_later() {
 #[test]
 fn opening_saved_progress_loses_nothing_of_either() {
     let mut here = Progress::default();
-    here.visit(ours("hash-ring", "join-leave"), "Join", 3, 30_000_000)
+    here.visit(ours("hash-ring", "join-leave"), "Join", StepName(4), 30_000_000)
         .answered("Another?", false, 30_000_000);
     here.merge(Progress::read(PROGRESS).0);
     assert_eq!((here.lessons.len(), here.missed().count()), (3, 2));
-    assert!(here.lessons[2].is_finished && here.lessons[2].step == 3 && here.course.is_some());
+    assert!(
+        here.lessons[2].is_finished && here.lessons[2].step == StepName(4) && here.course.is_some()
+    );
 }
 
 #[test]

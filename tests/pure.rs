@@ -1,6 +1,7 @@
 //! The tests without a browser that span topics. `src/lib.rs` includes this module.
 
 mod any_setting;
+mod archive;
 mod articles;
 mod cargo;
 mod demonstrations;
@@ -15,7 +16,6 @@ mod layers;
 mod learning;
 mod manual;
 mod recognition;
-mod retired;
 // The native program, for its tests. Testing the program itself would compile the library once
 // more.
 #[allow(dead_code)]

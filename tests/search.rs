@@ -21,7 +21,7 @@ fn every_title_and_search_term_finds_its_page() {
     testkit::tier::sample(&index.pages).for_each(|page| finds(page.title, page.link));
     for topic in testkit::tier::sample(TOPICS) {
         let slug = topic.entry.meta.slug;
-        let offered = (topic.entry.lessons)().iter().filter(|lesson| !lesson.is_retired());
+        let offered = (topic.entry.lessons)().iter();
         let of_lessons =
             offered.map(|lesson| (lesson.terms, format!("#/{slug}?lesson={}", lesson.slug)));
         for (terms, link) in of_lessons.chain([(topic.listing.terms, format!("#/{slug}"))]) {
@@ -38,8 +38,8 @@ fn every_lesson_has_readers_questions_and_each_names_a_live_step() {
         let slug = topic.entry.meta.slug;
         let mut unclaimed = reader_questions::of(slug).unwrap();
         let chapters = Outline::of((topic.entry.lessons)()).chapters();
-        for lesson in chapters.filter(|lesson| !lesson.is_retired()) {
-            let steps: Vec<_> = lesson.reading_order().iter().map(|(index, _)| *index).collect();
+        for lesson in chapters {
+            let steps: Vec<_> = lesson.steps.iter().map(|step| step.name).collect();
             let own = unclaimed.extract_if(.., |question| {
                 question.lesson == lesson.slug && steps.contains(&question.step)
             });
@@ -61,7 +61,7 @@ fn a_reader_s_question_opens_the_step_that_answers_it() {
     for topic in testkit::tier::sample(TOPICS) {
         let slug = topic.entry.meta.slug;
         for question in reader_questions::of(slug).unwrap() {
-            let link = format!("#/{slug}?lesson={}.{}", question.lesson, question.step + 1);
+            let link = format!("#/{slug}?lesson={}.{}", question.lesson, question.step);
             let hits = search::search(&index, &question.text).hits;
             if !hits.iter().any(|hit| hit.link() == link) {
                 missed.push(format!("“{}” does not find {link}", question.text));

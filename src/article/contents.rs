@@ -1,6 +1,6 @@
 //! The table of contents of an article's main page, with each chapter's reading time.
 
-use super::{ENDING, outline, step_id};
+use super::{ENDING, chapter_id, outline};
 use crate::markup::top_bar::CHEVRON;
 use crate::markup::{Html, address, div, handle, icon, link, tag};
 use explainer::lesson::{RECAP, timing};
@@ -18,7 +18,7 @@ pub fn of_main_way(entry: &Entry) -> Html {
             .child(tag("small").text(&format!(" {minutes} min")))
     };
     let of_lesson = |lesson: &Lesson| {
-        line(step_id(entry, lesson, 0), lesson.title, timing::minutes(lesson, meta.pace))
+        line(chapter_id(entry, lesson), lesson.title, timing::minutes(lesson, meta.pace))
             .data(handle::LEADS_TO, lesson.slug)
     };
     let recap = line(address::id(meta.slug, ENDING), RECAP, timing::recap_minutes(outline));

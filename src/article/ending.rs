@@ -35,7 +35,7 @@ pub fn of_main_way(topic: &Registration) -> Html {
         .class("band")
         .attr("id", &address::id(slug, ENDING))
         .child(summary)
-        .children(cards(entry, outline.offered()))
+        .children(cards(entry, outline.deeper.iter()))
 }
 
 /// The link to a topic's exercises, if it has any.
@@ -54,7 +54,7 @@ pub fn of_chapter(entry: &Entry, lesson: &Lesson) -> Html {
     let summary = div("summary")
         .children(recap(slug, std::slice::from_ref(lesson)))
         .child(div("ways-out").child(back));
-    let others = outline(entry).offered().filter(|other| other.slug != lesson.slug);
+    let others = outline(entry).deeper.iter().filter(|other| other.slug != lesson.slug);
     tag("section").class("band").child(summary).children(cards(entry, others))
 }
 

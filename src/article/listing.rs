@@ -6,7 +6,7 @@ use crate::markup::{Html, div, fragment, handle, tag};
 use explainer::Entry;
 use explainer::algorithm::listing::{self, SourceLine};
 use explainer::algorithm::{Rules, Walkthrough};
-use explainer::lesson::library;
+use explainer::lesson::{archive, library};
 
 const KEYWORDS: [&str; 31] = [
     "Self", "as", "break", "const", "continue", "crate", "dyn", "else", "enum", "false", "fn",
@@ -34,7 +34,8 @@ pub fn of_rules(rules: &Rules, cursor: Cursor) -> Result<Html, String> {
 /// The listings of a topic's lessons, in the format of a bundle of lessons. Empty if there are none.
 pub fn bundle(entry: &Entry) -> Result<String, String> {
     let no_event = Cursor { walkthrough: &Walkthrough::default(), step: None, only: None };
-    let steps = (entry.lessons)().iter().flat_map(|lesson| lesson.steps);
+    let steps =
+        archive::with_live_lessons(entry).into_iter().flat_map(|lesson| lesson.steps_by_name());
     let mut bundle = String::new();
     for rules in steps.filter_map(|step| step.rules()) {
         let html = of_rules(&rules, no_event)?.written();

@@ -19,9 +19,9 @@ pub use pictures::{Pictures, Stills};
 use crate::explainers::{TOPICS, find};
 use crate::markup::top_bar::{Depth, Topic, topic_bar};
 use crate::markup::{Html, Words, address, div, handle, link, main_of, tag, written_page};
-use explainer::lesson::{Outline, timing};
+use explainer::lesson::{Outline, archive, timing};
 use explainer::words::count;
-use explainer::{Entry, Lesson, Registration, prose};
+use explainer::{Entry, Lesson, Registration, Step, StepName, prose};
 
 /// The name of the article's recap in addresses.
 const ENDING: &str = "remember";
@@ -53,12 +53,19 @@ fn outline(entry: &Entry) -> Outline {
     Outline::of((entry.lessons)())
 }
 
+/// The chapters with pages of their own. An archived lesson keeps one, for old links.
+fn chapters_on_own_pages(entry: &Entry) -> impl Iterator<Item = &'static Lesson> {
+    archive::with_live_lessons(entry)
+        .into_iter()
+        .filter(|lesson| lesson.depth == explainer::lesson::Depth::Deeper)
+}
+
 /// The main way, then the deeper chapters. Their pictures go to `pictures`.
 pub fn write(topic: &Registration, pictures: &mut Pictures) -> Vec<Page> {
     pictures.add_thumbnails(topic.entry);
     let mut pages = vec![main_way(topic, pictures)];
     pages.extend(
-        outline(topic.entry).deeper.iter().map(|lesson| deeper_chapter(topic, lesson, pictures)),
+        chapters_on_own_pages(topic.entry).map(|lesson| deeper_chapter(topic, lesson, pictures)),
     );
     pages
 }
@@ -72,10 +79,9 @@ fn main_way(topic: &Registration, pictures: &mut Pictures) -> Page {
         let title = tag("h2").child(tag("span").text(&format!("{number} "))).text(lesson.title);
         chapters = chapters.child(chapter(entry, lesson, title, pictures));
     }
-    let links_to_deeper_steps = outline
-        .deeper
-        .iter()
-        .flat_map(|lesson| (0..lesson.steps.len()).map(|index| forward(entry, lesson, index)));
+    let links_to_deeper_steps = chapters_on_own_pages(entry).flat_map(|lesson| {
+        lesson.steps_by_name().into_iter().map(move |step| forward(entry, lesson, step))
+    });
     let article = tag("article").children(links_to_deeper_steps).children([
         opening::first_screen(topic, pictures),
         chapters,
@@ -119,12 +125,12 @@ fn deeper_chapter(topic: &Registration, lesson: &'static Lesson, pictures: &mut 
 /// The line under a deeper chapter's title: what it builds on, or what has replaced it.
 fn where_it_belongs(entry: &Entry, lesson: &Lesson) -> Html {
     let mut line = tag("p").class("builds-on");
-    if !lesson.is_retired() {
+    let successors = archive::successors_of_lesson(entry, lesson.slug);
+    if successors.is_empty() {
         let article = link(&address::article(entry.meta.slug)).text(entry.meta.title);
         return line.text("This builds on ").child(article).text(".");
     }
-    let successors = lesson.successors.iter().filter_map(|fragment| way_to(fragment));
-    for (index, successor) in successors.enumerate() {
+    for (index, successor) in successors.into_iter().filter_map(way_to).enumerate() {
         let before = match index {
             0 => "This is an older chapter. Its subject is now taught in ",
             _ => " and ",
@@ -143,8 +149,7 @@ fn way_to(fragment: &str) -> Option<Html> {
         return Some(link(&address::article(&target.slug)).text(entry.meta.title));
     };
     let lesson = outline(entry).chapters().find(|lesson| lesson.slug == slug)?;
-    let step = number.saturating_sub(1);
-    Some(link(&address::near_step(&target.slug, lesson, step)).text(lesson.title))
+    Some(link(&address::near_step(&target.slug, lesson, StepName(*number))).text(lesson.title))
 }
 
 fn under_top_bar(topic: &Registration, page: &str, article: Html) -> String {
@@ -158,24 +163,27 @@ fn under_top_bar(topic: &Registration, page: &str, article: Html) -> String {
     written_page(page, div("reading").children([bar, main_of(slug).child(article)]))
 }
 
-/// The id of a lesson's first step is that of its chapter.
-fn step_id(entry: &Entry, lesson: &Lesson, index: usize) -> String {
-    address::id(entry.meta.slug, &address::step_name(lesson.slug, index))
+/// A chapter's id is that of its step 1, wherever that step is.
+fn chapter_id(entry: &Entry, lesson: &Lesson) -> String {
+    step_id(entry, lesson, StepName::DEFAULT)
+}
+
+fn step_id(entry: &Entry, lesson: &Lesson, step: StepName) -> String {
+    address::id(entry.meta.slug, &address::step_name(lesson.slug, step))
 }
 
 /// A link that forwards to a step that is not on this page. It has the step's id, and is visible
 /// only when the URL names that id. With WebAssembly the app forwards by itself; this is for
 /// readers without it.
-fn forward(entry: &Entry, lesson: &Lesson, index: usize) -> Html {
-    let step = &lesson.steps[index];
-    let way = if index == 0 {
-        link(&address::near_step(step.topic, lesson, 0)).text(lesson.title)
+fn forward(entry: &Entry, lesson: &Lesson, step: &Step) -> Html {
+    let way = if step.name == StepName::DEFAULT {
+        link(&address::near_step(step.topic, lesson, step.name)).text(lesson.title)
     } else if step.is_in_article() {
-        link(&address::near_step(step.topic, lesson, index)).text(step.title)
+        link(&address::near_step(step.topic, lesson, step.name)).text(step.title)
     } else {
-        link(&link::write(&lesson.link(index))).text(step.title)
+        link(&link::write(&lesson.link(step.name))).text(step.title)
     };
-    way.is(handle::FORWARD).attr("id", &step_id(entry, lesson, index))
+    way.is(handle::FORWARD).attr("id", &step_id(entry, lesson, step.name))
 }
 
 fn chapter(entry: &Entry, lesson: &'static Lesson, head: Html, pictures: &mut Pictures) -> Html {
@@ -187,13 +195,14 @@ fn chapter(entry: &Entry, lesson: &'static Lesson, head: Html, pictures: &mut Pi
         link(&format!("?handout{steps}")).text("Handout"),
         handle::ADD_CHAPTER.button().class("needs-program").text("Add all to my lecture"),
     ]);
-    // Some steps are only in the step-by-step lesson, and not in the article.
-    let skipped = (1..lesson.steps.len()).filter(|index| !lesson.steps[*index].is_in_article());
+    // Skipped and archived steps have only a screen of their own.
+    let skipped = lesson.steps_by_name().into_iter();
+    let skipped = skipped.filter(|step| step.name != StepName::DEFAULT && !step.is_in_article());
     tag("section")
         .class("part")
-        .attr("id", &step_id(entry, lesson, 0))
+        .attr("id", &chapter_id(entry, lesson))
         .data(handle::CHAPTER, lesson.slug)
-        .children(skipped.map(|index| forward(entry, lesson, index)))
+        .children(skipped.map(|step| forward(entry, lesson, step)))
         .children([
             handle::COURSE_PLACE.div(),
             head,
@@ -203,7 +212,7 @@ fn chapter(entry: &Entry, lesson: &'static Lesson, head: Html, pictures: &mut Pi
             lesson
                 .article_steps()
                 .into_iter()
-                .map(|(index, _)| section::section(entry, lesson, index, pictures)),
+                .map(|step| section::section(entry, lesson, step, pictures)),
         )
         .child(ways)
 }

@@ -2,14 +2,14 @@
 
 use super::ending::test_yourself;
 use super::section::{frame, play_button};
-use super::{Pictures, outline, step_id};
+use super::{Pictures, chapter_id, outline};
 use crate::markup::controls::first_control;
 use crate::markup::run_marks::Described;
 use crate::markup::{Html, Words, address, div, fragment, handle, icon, link, prompts, tag};
 use explainer::lesson::{Control, timing};
 use explainer::snapshots::Screen;
 use explainer::words::count;
-use explainer::{Entry, Lesson, Registration, handout};
+use explainer::{Entry, Lesson, Registration, Step, handout};
 
 const DOWN: &str = "M12 4v15M6 13l6 6 6-6";
 
@@ -21,14 +21,13 @@ pub fn first_screen(topic: &Registration, pictures: &mut Pictures) -> Html {
         handle::ARTICLE_TITLE.html().attr("tabindex", "-1").text(meta.title),
         tag("p").class("standfirst").text(meta.question),
     ]));
-    let in_short = outline(entry).in_short.map(|lesson| (lesson, 0));
-    let Some((lesson, index)) = in_short.or_else(|| stand_in(topic)) else { return screen };
-    let step = &lesson.steps[index];
+    let in_short = outline(entry).in_short.and_then(|lesson| Some((lesson, lesson.steps.first()?)));
+    let Some((lesson, step)) = in_short.or_else(|| stand_in(topic)) else { return screen };
     let mut run = handout::run(entry, step);
     let still = pictures.add_still(&mut *run, step, "opening", Screen::OPENING);
     let words = Words { readouts: &run.readouts(), run: Some(&*run) };
     let (screen, answer, caption) = if lesson.is_in_short() {
-        let screen = screen.attr("id", &step_id(entry, lesson, index));
+        let screen = screen.attr("id", &chapter_id(entry, lesson));
         (screen, words.blocks(step.lead), words.line(step.text))
     } else {
         (screen, tag("p").text(meta.claim), fragment().text(step.title))
@@ -43,7 +42,7 @@ pub fn first_screen(topic: &Registration, pictures: &mut Pictures) -> Html {
         tag("h2").class("kicker").text("In short"),
         marked("answer-in-short", handle::PROSE.div().child(answer)),
     ]);
-    screen.data(handle::OPENS_WITH, &address::step_name(lesson.slug, index)).children([
+    screen.data(handle::OPENS_WITH, &address::step_name(lesson.slug, step.name)).children([
         handle::FIGURE.html().label(meta.question).child(frame(still)).child(bar),
         in_short.children(way_in(entry)),
     ])
@@ -51,11 +50,10 @@ pub fn first_screen(topic: &Registration, pictures: &mut Pictures) -> Html {
 
 /// The step for a topic without a lesson “In short”: one with a control, and with a picture that
 /// its author has singled out.
-fn stand_in(topic: &Registration) -> Option<(&'static Lesson, usize)> {
+fn stand_in(topic: &Registration) -> Option<(&'static Lesson, &'static Step)> {
     let (thumbnails_run, _) = link::parse(&format!("#/?{}", topic.listing.thumbnail.run));
     // Reversed for `min_by_key`, which takes the first of equally good steps.
-    let merits = |(lesson, index): &(&Lesson, usize)| {
-        let step = &lesson.steps[*index];
+    let merits = |(_, step): &(&Lesson, &Step)| {
         let run = step.link();
         let has_control = step.task.is_none()
             && step.controls.first().is_some_and(|control| control.target != Control::HANDLES);
@@ -64,7 +62,7 @@ fn stand_in(topic: &Registration) -> Option<(&'static Lesson, usize)> {
         std::cmp::Reverse((has_control, is_topics_thumbnail, step.metadata.thumbnail.is_some()))
     };
     let of_lesson = |lesson: &'static Lesson| {
-        lesson.article_steps().into_iter().map(move |(index, _)| (lesson, index))
+        lesson.article_steps().into_iter().map(move |step| (lesson, step))
     };
     outline(topic.entry).main.iter().flat_map(of_lesson).min_by_key(merits)
 }
@@ -72,7 +70,7 @@ fn stand_in(topic: &Registration) -> Option<(&'static Lesson, usize)> {
 /// “Start reading”, with the article's length and a link to its exercises.
 fn way_in(entry: &Entry) -> Option<Html> {
     let outline = outline(entry);
-    let start = link(&format!("#{}", step_id(entry, outline.main.first()?, 0)))
+    let start = link(&format!("#{}", chapter_id(entry, outline.main.first()?)))
         .class("go-on")
         .text("Start reading");
     let minutes = count(timing::main_way_minutes(outline, entry.meta.pace) as usize, "minute");

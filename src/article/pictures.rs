@@ -8,10 +8,10 @@ use draw::chart;
 use draw::scene::Scene;
 use draw::sheet::{Placed, Sheet};
 use explainer::handout::{self, Plots};
-use explainer::lesson::Depth;
+use explainer::lesson::{Depth, archive};
 use explainer::listing::WHOLE;
 use explainer::snapshots::{self, Screen};
-use explainer::{Entry, Lesson, Player, Step, description};
+use explainer::{Entry, Lesson, Player, Step, StepName, description};
 
 /// The windows in which the style sheets give a figure the size of a phone's.
 const PHONES: &str = "screen and (max-width: 560px)";
@@ -31,24 +31,22 @@ pub struct Pictures {
     pub files: Vec<(String, String)>,
 }
 
-/// The index of the step whose picture represents a lesson: beside its recap, and on its card.
-pub fn emblem(lesson: &Lesson) -> usize {
-    let mut steps = lesson.steps.iter().enumerate().filter(|(_, step)| !step.metadata.is_retired);
-    let chosen = steps.clone().find(|(_, step)| step.metadata.thumbnail.is_some());
-    chosen.or_else(|| steps.next()).map_or(0, |(index, _)| index)
+/// The step whose picture represents a lesson: beside its recap, and on its card.
+pub fn emblem(lesson: &Lesson) -> StepName {
+    let chosen = lesson.steps.iter().find(|step| step.metadata.thumbnail.is_some());
+    chosen.map_or(lesson.first_step(), |step| step.name)
 }
 
 impl Pictures {
     /// Draws the emblems of a topic's chapters.
     pub fn add_thumbnails(&mut self, entry: &Entry) {
-        for lesson in (entry.lessons)() {
+        for lesson in archive::with_live_lessons(entry) {
             let has_emblem = !lesson.recap.is_empty() || lesson.depth == Depth::Deeper;
-            let index = emblem(lesson);
-            if has_emblem && let Some(step) = lesson.steps.get(index) {
+            if has_emblem && let Some(step) = lesson.step(emblem(lesson)) {
                 let mut run = handout::run(entry, step);
                 let scene = snapshots::of_step(&mut *run, step, Screen::ARTICLE);
                 let picture = thumbnails::wordless(scene, step.metadata.thumbnail.unwrap_or(WHOLE));
-                let path = address::step_thumbnail(step.topic, lesson.slug, index);
+                let path = address::step_thumbnail(step.topic, lesson.slug, step.name);
                 self.files.push((path, svg_in_both_themes(&picture)));
             }
         }

@@ -11,7 +11,7 @@ use explainer::handout::{self, Plots};
 use explainer::lesson::{ArticleMode, Depth, Variation};
 use explainer::player::Timeline;
 use explainer::snapshots::Screen;
-use explainer::{Entry, Lesson, Player, Readout, Step, revision};
+use explainer::{Entry, Lesson, Player, Readout, Step, StepName, revision};
 
 /// The SVG path of the play icon.
 const PLAY: &str = "M7 5l12 7-12 7z";
@@ -19,11 +19,10 @@ const PLAY: &str = "M7 5l12 7-12 7z";
 pub fn section(
     entry: &Entry,
     lesson: &'static Lesson,
-    index: usize,
+    step: &'static Step,
     pictures: &mut Pictures,
 ) -> Html {
-    let step = &lesson.steps[index];
-    let name = address::step_name(lesson.slug, index);
+    let name = address::step_name(lesson.slug, step.name);
     let mut run = handout::run(entry, step);
     let readouts = if step.task.is_some() {
         handout::explained(entry, step).readouts()
@@ -47,16 +46,19 @@ pub fn section(
         .child(handle::PROSE.div().children(answer(step, &readouts)).child(words.blocks(after)));
 
     let section = tag("section").is(handle::PASSAGE).attr("data-step", &name);
-    // The first step's id is on its chapter.
-    let section =
-        if index == 0 { section } else { section.attr("id", &address::id(step.topic, &name)) };
+    // The id of step 1 is on its chapter.
+    let section = if step.name == StepName::DEFAULT {
+        section
+    } else {
+        section.attr("id", &address::id(step.topic, &name))
+    };
     let heading = tag(if lesson.depth == Depth::Main { "h3" } else { "h2" }).text(step.title);
     let before = [run_marks::mark_with_reset(), heading, before];
     let section = section.child(Described::Start.by(div("before")).children(before));
     let bar = div("figure-bar")
         .children(play_button(step, &*run, &step.metadata.replay))
         .child(controls(step, &*run));
-    let foot = foot(entry, lesson, index);
+    let foot = foot(entry, lesson, step);
     if let Some(rules) = step.rules() {
         return section.child(algorithm_figure(step, &rules, &*run, words, [picture, bar, foot]));
     }
@@ -131,12 +133,12 @@ pub fn play_button(step: &Step, run: &dyn Timeline, label: &str) -> Option<Html>
 }
 
 /// The line of links under a figure.
-fn foot(entry: &Entry, lesson: &Lesson, index: usize) -> Html {
-    let run = link::Link { back: lesson.link(index).lesson, ..lesson.steps[index].link() };
+fn foot(entry: &Entry, lesson: &Lesson, step: &Step) -> Html {
+    let run = link::Link { back: lesson.link(step.name).lesson, ..step.link() };
     let explore = link(&link::write(&revision::stamped(run, entry.meta.corrections.len())))
         .is(handle::TO_RUN);
     // Other figures have their Reset button beside a verdict, or in the mark under them.
-    let reset = lesson.steps[index].rules().is_some().then(prompts::reset_button);
+    let reset = step.rules().is_some().then(prompts::reset_button);
     let ways = [
         handle::ADD_STEP.button().class("needs-program").text("Add to my lecture"),
         explore.text("Open in Explore ›"),
@@ -192,9 +194,13 @@ mod tests {
     fn a_figure_has_a_name_and_its_still_begins_with_the_note() {
         let entry = crate::explainers::find("hash-ring").unwrap();
         let lesson = (entry.lessons)().last().unwrap();
-        let html =
-            section(entry, lesson, 0, &mut Pictures { stills: Stills::Drawn, files: Vec::new() })
-                .written();
+        let html = section(
+            entry,
+            lesson,
+            &lesson.steps[0],
+            &mut Pictures { stills: Stills::Drawn, files: Vec::new() },
+        )
+        .written();
         let name = format!("<figure aria-label=\"{}\"", lesson.steps[0].title);
         for expected in [&name, "alt=\"Hazel joins, and takes only", "translate=\"no\">Hazel<"] {
             assert!(html.contains(expected), "no {expected} in {html}");

@@ -161,10 +161,12 @@ mod tests {
     fn a_step_that_takes_long_goes_faster() {
         let lesson = "# A\n\
                       ## Slow\n\
+                      - Name: 1\n\
                       - Run: `do=1s:add`\n\
                       - Until: 60s\n\n\
                       Text.\n\
                       ## Still\n\
+                      - Name: 2\n\
                       - Run: `t=2`\n\n\
                       Text.";
         let [slow, still] =

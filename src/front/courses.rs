@@ -73,18 +73,20 @@ mod build {
     use super::*;
     use crate::explainers::TOPICS;
     use crate::front::record;
+    use explainer::lesson::archive;
     use explainer::lesson::timing::minutes;
     use std::{fs, io};
 
     /// A reader who meets an exercise for the first time also watches its run, and reads why.
     const EXPLANATION_SECONDS: u32 = 20;
 
-    /// All our lessons, with the time that reading and practising each takes.
+    /// All our lessons, with the time that reading and practising each takes. A teacher's course
+    /// may name an archived one.
     fn list_lessons() -> io::Result<Vec<Listed<'static>>> {
         let mut listed = Vec::new();
         for entry in TOPICS.iter().map(|topic| topic.entry) {
             let exercises = practice::library::of(entry.meta.slug)?;
-            for lesson in (entry.lessons)() {
+            for lesson in archive::with_live_lessons(entry) {
                 let taught_here = exercises.iter().filter(|exercise| {
                     exercise.taught_in.as_ref().is_some_and(|(slug, _)| slug == lesson.slug)
                 });

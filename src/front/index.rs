@@ -13,7 +13,7 @@ use crate::markup::address;
 use explainer::lesson::{IN_PRACTICE, Outline, glossary};
 use explainer::listing::Category;
 use explainer::words::{capitalised, count};
-use explainer::{Lesson, Meta, Player, Registration, algorithm, prose, revision};
+use explainer::{Lesson, Meta, Player, Registration, Step, algorithm, prose, revision};
 use link::Link;
 use parsers::known_errors::KnownError;
 use parsers::{diagnosis, paste};
@@ -31,9 +31,7 @@ pub fn write() -> io::Result<String> {
         file += &topic_records(topic, &*player);
         let asked = reader_questions::of(entry.meta.slug)?;
         for lesson in Outline::of((entry.lessons)()).chapters() {
-            if !lesson.is_retired() {
-                file += &lesson_records(entry.meta, lesson, &asked);
-            }
+            file += &lesson_records(entry.meta, lesson, &asked);
         }
         for question in questions::of(entry) {
             file += &question_records(entry.meta, question);
@@ -143,9 +141,7 @@ fn lesson_records(meta: &Meta, lesson: &Lesson, asked: &[ReaderQuestion]) -> Str
     let names = &names(title, lesson.terms);
     records +=
         &Passage { written, names, heading: meta.title, ..Passage::default() }.record(Place::Names);
-    records.extend(
-        lesson.reading_order().into_iter().map(|(index, _)| step_record(lesson, index, asked)),
-    );
+    records.extend(lesson.steps.iter().map(|step| step_record(lesson, step, asked)));
     records += &Passage { written, texts: &[lesson.opening, lesson.recap], ..Passage::default() }
         .record(Place::Summary);
     if !lesson.in_practice.is_empty() {
@@ -160,9 +156,8 @@ fn lesson_records(meta: &Meta, lesson: &Lesson, asked: &[ReaderQuestion]) -> Str
     records
 }
 
-fn step_record(lesson: &Lesson, index: usize, asked: &[ReaderQuestion]) -> String {
-    let step = &lesson.steps[index];
-    let link = link::write(&lesson.link(index));
+fn step_record(lesson: &Lesson, step: &Step, asked: &[ReaderQuestion]) -> String {
+    let link = link::write(&lesson.link(step.name));
     // The terms of the glossary that this step teaches.
     let terms: Vec<_> =
         glossary::terms().unwrap_or_default().iter().filter(|term| term.taught.1 == link).collect();
@@ -172,11 +167,12 @@ fn step_record(lesson: &Lesson, index: usize, asked: &[ReaderQuestion]) -> Strin
     texts.extend(terms.iter().map(|term| term.definition.as_str()));
     let written =
         &if step.is_in_article() { address::page_of(step.topic, lesson) } else { String::new() };
-    let answered =
-        asked.iter().filter(|question| question.lesson == lesson.slug && question.step == index);
+    let answered = asked
+        .iter()
+        .filter(|question| question.lesson == lesson.slug && question.step == step.name);
     let questions = &answered.map(|question| question.text.as_str()).collect::<Vec<_>>();
     Passage { title: step.title, written, names, questions, heading: step.title, texts: &texts }
-        .record(Place::Step(index))
+        .record(Place::Step(step.name))
 }
 
 fn question_records(meta: &Meta, question: &Question) -> String {

@@ -21,7 +21,7 @@ pub fn paths(all: &[OurCourse], progress: &Progress, picture: fn(&str) -> Html) 
 /// course.
 fn lesson_link(ours: &OurCourse, item: &Item) -> Html {
     let index = ours.course.items().position(|other| other == item).unwrap_or(0);
-    let address = address::in_article(&item.lesson.fragment(0));
+    let address = address::in_article(&item.lesson.start());
     link(&address).data(handle::COURSE, ours.name).data(handle::COURSE_LESSON, &index.to_string())
 }
 

@@ -7,6 +7,7 @@
 //!
 //! Only their stems reach the browser, in the search index.
 
+use explainer::StepName;
 use std::io;
 
 const FILE: &str = "search.txt";
@@ -15,8 +16,7 @@ const FILE: &str = "search.txt";
 pub struct ReaderQuestion {
     /// The lesson's slug.
     pub lesson: String,
-    /// The index of the step. In the file, steps are counted from 1.
-    pub step: usize,
+    pub step: StepName,
     pub text: String,
 }
 
@@ -38,7 +38,7 @@ fn parse(file: &str) -> Result<Vec<ReaderQuestion>, String> {
 fn parse_line(line: &str) -> Option<ReaderQuestion> {
     let (step_name, text) = line.trim().split_once(char::is_whitespace)?;
     let (lesson, number) = step_name.split_once('.')?;
-    let step = number.parse::<usize>().ok()?.checked_sub(1)?;
+    let step = StepName::read(number)?;
     Some(ReaderQuestion { lesson: lesson.into(), step, text: text.trim().into() })
 }
 
@@ -47,8 +47,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_line_has_a_step_that_is_counted_from_one_and_a_question() {
-        let question = ReaderQuestion { lesson: "spare".into(), step: 2, text: "Why 2.5?".into() };
+    fn a_line_has_a_step_and_a_question() {
+        let question =
+            ReaderQuestion { lesson: "spare".into(), step: StepName(3), text: "Why 2.5?".into() };
         assert_eq!(parse("\r\nspare.3  Why 2.5?\r\n"), Ok(vec![question]));
         for line in ["spare.3", "spare.0 Why?", "spare Why?", "Why is 2.5 slow?"] {
             let why = parse(&format!("spare.1 Why?\n\n{line}")).unwrap_err();

@@ -12,12 +12,12 @@ pub fn read(file: &str) -> Option<Vec<TopicRecaps<'_>>> {
     for fields in records(file) {
         match fields[..] {
             ["topic", slug, title] => topics.push(TopicRecaps { slug, title, recaps: Vec::new() }),
-            [kind @ ("main" | "deeper" | "retired"), lesson, name, text] => {
+            [kind @ ("main" | "deeper" | "archived"), lesson, name, text] => {
                 let depth = if kind == "main" { Depth::Main } else { Depth::Deeper };
                 topics.last_mut()?.recaps.push(Recap {
                     lesson,
                     depth,
-                    is_retired: kind == "retired",
+                    is_archived: kind == "archived",
                     name,
                     text,
                 });
@@ -30,13 +30,16 @@ pub fn read(file: &str) -> Option<Vec<TopicRecaps<'_>>> {
 
 #[cfg(not(target_arch = "wasm32"))]
 pub fn write() -> String {
+    use explainer::lesson::archive;
+
     let mut file = String::new();
     for entry in crate::explainers::REGISTRY {
         file += &super::record(&["topic", entry.meta.slug, entry.meta.title]);
-        for lesson in (entry.lessons)() {
+        for lesson in archive::with_live_lessons(entry) {
+            let is_archived = archive::lessons(entry).iter().any(|it| it.slug == lesson.slug);
             let kind = match lesson.depth {
                 Depth::Main => "main",
-                Depth::Deeper if lesson.is_retired() => "retired",
+                Depth::Deeper if is_archived => "archived",
                 Depth::Deeper => "deeper",
             };
             for takeaway in practice::remember::takeaways(lesson) {

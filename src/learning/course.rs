@@ -183,8 +183,7 @@ pub fn with_files(text: &str, lessons: &[(String, String)]) -> String {
         let name = link::decode(target.rsplit('/').next()?);
         let address = match lessons.iter().find(|(file, _)| *file == name) {
             Some((_, text)) => {
-                LessonRef::Own(speaker_notes::removed_from(text).unwrap_or(text.clone()))
-                    .fragment(0)
+                LessonRef::Own(speaker_notes::removed_from(text).unwrap_or(text.clone())).start()
             }
             None => address_without_notes(target)?,
         };

@@ -10,7 +10,7 @@ pub mod round;
 pub mod speaker_notes;
 pub mod writing;
 
-use explainer::lesson::{Lesson, own};
+use explainer::lesson::{Lesson, StepName, own};
 use link::Link;
 
 /// Enough of a lesson to recognise it and to open it again.
@@ -28,16 +28,15 @@ impl LessonRef {
     pub fn of(lesson: &Lesson) -> LessonRef {
         match lesson.own {
             Some(own) => LessonRef::Own(own.text.into()),
-            None => LessonRef::Ours { topic: lesson.link(0).slug, slug: lesson.slug.into() },
+            None => LessonRef::Ours { topic: lesson.topic().into(), slug: lesson.slug.into() },
         }
     }
 
-    /// The lesson that a link opens, and its step counted from 0. `address` may be a whole address
-    /// or a fragment.
-    pub fn in_address(address: &str) -> Option<(LessonRef, usize)> {
+    /// The lesson that a link opens, and its step. `address` may be a whole address or a fragment.
+    pub fn in_address(address: &str) -> Option<(LessonRef, StepName)> {
         let fragment = &address[address.find("#/")?..];
         let (mut link, _) = link::parse(fragment);
-        let step = link.lesson.as_ref().map_or(0, |(_, number)| number - 1);
+        let step = link.lesson.as_ref().map_or(StepName::DEFAULT, |(_, number)| StepName(*number));
         let lesson = match own::take_text(&mut link) {
             Some(text) => LessonRef::Own(text),
             None => {
@@ -48,16 +47,20 @@ impl LessonRef {
         Some((lesson, step))
     }
 
-    /// The fragment that opens a step, counted from 0.
-    pub fn fragment(&self, step: usize) -> String {
-        link::write(&match self {
-            LessonRef::Own(text) => own::link(text, step),
-            LessonRef::Ours { topic, slug } => Link {
-                slug: topic.clone(),
-                lesson: Some((slug.clone(), step + 1)),
-                ..Link::default()
-            },
-        })
+    /// The fragment that opens a step.
+    pub fn fragment(&self, step: StepName) -> String {
+        let (lesson, slug) = match self {
+            LessonRef::Own(text) => (own::link(text, 0), own::SLUG),
+            LessonRef::Ours { topic, slug } => {
+                (Link { slug: topic.clone(), ..Link::default() }, slug.as_str())
+            }
+        };
+        link::write(&Link { lesson: Some((slug.into(), step.0)), ..lesson })
+    }
+
+    /// The fragment that stands for the lesson as a whole.
+    pub fn start(&self) -> String {
+        self.fragment(StepName::DEFAULT)
     }
 
     /// A teacher's lesson stays the same lesson while its author edits it, as long as it keeps its

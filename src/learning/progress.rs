@@ -5,6 +5,7 @@
 use super::LessonRef;
 use super::course::{Course, Item};
 use super::memory::Memory;
+use explainer::StepName;
 use explainer::lesson::draft::LineError;
 use link::{decode, encode};
 
@@ -32,8 +33,8 @@ pub struct Progress {
 pub struct Visit {
     pub lesson: LessonRef,
     pub title: String,
-    /// The step at which the reader has left, counted from 0.
-    pub step: usize,
+    /// The step at which the reader has left.
+    pub step: StepName,
     pub is_finished: bool,
     /// A bit for each step that the reader has reached step by step.
     reached: u128,
@@ -44,7 +45,7 @@ pub struct Visit {
 /// A step's question that the reader has answered wrongly.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Missed {
-    pub step: usize,
+    pub step: StepName,
     pub question: String,
     pub due: Minutes,
 }
@@ -114,7 +115,7 @@ impl Progress {
         &mut self,
         lesson: LessonRef,
         title: &str,
-        step: usize,
+        step: StepName,
         now: Minutes,
     ) -> &mut Visit {
         let known = self.lessons.iter().position(|visit| visit.lesson.is_same(&lesson));
@@ -168,7 +169,7 @@ impl Progress {
                 lines.push(format!("reached\t{reached}"));
             }
             for Missed { step, question, due } in missed {
-                lines.push(format!("missed\t{}\t{due}\t{}", step + 1, encode(question)));
+                lines.push(format!("missed\t{step}\t{due}\t{}", encode(question)));
             }
         }
         for (id, memory) in &self.exercises {
@@ -220,7 +221,7 @@ impl Progress {
                     state == "finished";
             }
             ["missed", step, due, question] => {
-                let step = usize::from(step.parse::<u8>().ok()?.checked_sub(1)?);
+                let step = StepName::read(step)?;
                 self.lessons.last_mut()?.missed.push(Missed {
                     step,
                     question: decode(question),
@@ -247,12 +248,12 @@ impl Visit {
     }
     /// Notes that the reader has come to the current step. The lesson is finished once they have
     /// been at all of `steps`.
-    pub fn reach(&mut self, steps: impl IntoIterator<Item = usize>) {
+    pub fn reach(&mut self, steps: impl IntoIterator<Item = StepName>) {
         self.reached |= bit(self.step);
         self.is_finished |= steps.into_iter().all(|step| self.has_reached(step));
     }
 
-    fn has_reached(&self, step: usize) -> bool {
+    fn has_reached(&self, step: StepName) -> bool {
         self.reached & bit(step) != 0
     }
 
@@ -274,9 +275,10 @@ impl Visit {
     }
 }
 
-fn bit(step: usize) -> u128 {
-    const { assert!(explainer::lesson::own::MOST_STEPS <= u128::BITS as usize) };
-    1u128.unbounded_shl(step as u32)
+/// The lowest bit stands for step 1.
+fn bit(StepName(number): StepName) -> u128 {
+    const { assert!(link::MAX_STEP <= u128::BITS as usize) };
+    1u128.unbounded_shl(number.saturating_sub(1) as u32)
 }
 
 pub fn is_progress(text: &str) -> bool {
@@ -325,10 +327,10 @@ mod tests {
         let lesson = LessonRef::Ours { topic: "raft".into(), slug: "elect".into() };
         let mut progress = Progress::default();
         let reach = |step| {
-            progress.visit(lesson.clone(), "Elect", step, 0).reach(0..3);
+            progress.visit(lesson.clone(), "Elect", StepName(step), 0).reach((1..=3).map(StepName));
             progress = Progress::read(&progress.write()).0;
             progress.has_finished(&lesson)
         };
-        assert_eq!([2, 0, 2, 1, 0].map(reach), [false, false, false, true, true]);
+        assert_eq!([3, 1, 3, 2, 1].map(reach), [false, false, false, true, true]);
     }
 }

@@ -4,8 +4,8 @@
 //! the browser scrolls there without scripts, and the fragment alone still names the article when
 //! the whole site is a single file.
 
-use explainer::Lesson;
 use explainer::lesson::Depth;
+use explainer::{Lesson, StepName};
 
 /// Separates topic and lesson in the name of a deeper chapter's page: `quorum--tail`.
 const CHAPTER: &str = "--";
@@ -43,6 +43,11 @@ pub fn topic_of(page: &str) -> &str {
     page.split(CHAPTER).next().unwrap_or(page)
 }
 
+/// The lesson of a deeper chapter's page.
+pub fn chapter_of(page: &str) -> Option<&str> {
+    page.split_once(CHAPTER).map(|(_, lesson)| lesson)
+}
+
 /// A place on one of a topic's pages.
 pub fn on_page(page: &str, place: &str) -> String {
     format!("{}#{}", article(page), id(topic_of(page), place))
@@ -50,14 +55,14 @@ pub fn on_page(page: &str, place: &str) -> String {
 
 /// The place on a page that says what real systems do.
 pub fn real_systems(page: &str) -> String {
-    page.split_once(CHAPTER)
-        .map_or(REAL_SYSTEMS.into(), |(_, lesson)| format!("{lesson}.{REAL_SYSTEMS}"))
+    chapter_of(page).map_or(REAL_SYSTEMS.into(), |lesson| format!("{lesson}.{REAL_SYSTEMS}"))
 }
 
 /// Where a step is read. If the article skips it, that is the head of its chapter.
-pub fn near_step(topic: &str, lesson: &Lesson, step: usize) -> String {
-    let is_in_article = lesson.steps.get(step).is_some_and(|step| step.is_in_article());
-    on_page(&page_of(topic, lesson), &step_name(lesson.slug, if is_in_article { step } else { 0 }))
+pub fn near_step(topic: &str, lesson: &Lesson, step: StepName) -> String {
+    let is_in_article = lesson.step(step).is_some_and(|step| step.is_in_article());
+    let step = if is_in_article { step } else { StepName::DEFAULT };
+    on_page(&page_of(topic, lesson), &step_name(lesson.slug, step))
 }
 
 pub fn id(topic: &str, place: &str) -> String {
@@ -68,18 +73,18 @@ pub fn on_front_page(place: &str) -> String {
     on_page(FRONT, place)
 }
 
-/// The name of a step, which is counted from 0 here and from 1 in the name.
-pub fn step_name(lesson: &str, step: usize) -> String {
-    format!("{lesson}.{}", step + 1)
+/// A step's name together with its lesson's: `elect.2`.
+pub fn step_name(lesson: &str, step: StepName) -> String {
+    format!("{lesson}.{step}")
 }
 
 /// The address in an article for an app fragment: `#/raft?lesson=elect.2` becomes
 /// `raft.html#/raft/elect.2`. If the step is on another page, the article forwards to it.
 pub fn in_article(fragment: &str) -> String {
     let link = link::parse(fragment).0;
-    let step = link
-        .lesson
-        .map(|(lesson, number)| format!("#{}", id(&link.slug, &step_name(&lesson, number - 1))));
+    let step = link.lesson.map(|(lesson, number)| {
+        format!("#{}", id(&link.slug, &step_name(&lesson, StepName(number))))
+    });
     article(&link.slug) + &step.unwrap_or_default()
 }
 
@@ -88,7 +93,9 @@ pub fn as_fragment(address: &str) -> String {
     match address.split_once(".html") {
         Some((FRONT, "")) => "#/".into(),
         Some((page, "")) => match page.split_once(CHAPTER) {
-            Some((topic, lesson)) => format!("#{}", id(topic, &step_name(lesson, 0))),
+            Some((topic, lesson)) => {
+                format!("#{}", id(topic, &step_name(lesson, StepName::DEFAULT)))
+            }
             None => format!("#{}", id(page, TOP)),
         },
         Some((_, fragment)) => fragment.into(),
@@ -100,6 +107,6 @@ pub fn topic_thumbnail(topic: &str) -> String {
     format!("thumbnails/{topic}.svg")
 }
 
-pub fn step_thumbnail(topic: &str, lesson: &str, step: usize) -> String {
+pub fn step_thumbnail(topic: &str, lesson: &str, step: StepName) -> String {
     format!("thumbnails/{topic}/{}.svg", step_name(lesson, step))
 }

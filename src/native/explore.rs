@@ -6,7 +6,7 @@ use questions::{Question, strip};
 use std::fs;
 use std::io::{Error, Result, Write};
 
-/// The file's folder names its topic. Without `names`, all that Explore offers are tried.
+/// The file's folder names its topic. Without `names`, all its questions are tried.
 pub fn review(file: &str, names: &[&str]) -> Result<()> {
     let path = fs::canonicalize(file).map_err(in_file(file))?;
     let entry = links::topic(&path.iter().nth_back(1).unwrap_or_default().to_string_lossy())?;
@@ -20,10 +20,7 @@ pub fn review(file: &str, names: &[&str]) -> Result<()> {
     if all.is_empty() {
         return Err(Error::other(format!("{file} has no question")));
     }
-    // A question with a successor is retired.
-    let is_wanted = |question: &&Question| {
-        if names.is_empty() { question.successor.is_none() } else { names.contains(&question.name) }
-    };
+    let is_wanted = |question: &&Question| names.is_empty() || names.contains(&question.name);
     let mut faults = Vec::new();
     for question in all.leak().iter().filter(is_wanted) {
         if let Some(folder) = strip::folder_for(entry) {

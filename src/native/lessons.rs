@@ -2,8 +2,8 @@
 
 use super::{exercises, fail_with, in_file, marks};
 use explainer::lesson::draft::LineError;
-use explainer::lesson::{FileError, StepRun, glossary, library, own};
-use explainer::{Readout, Step, prose};
+use explainer::lesson::{FileError, StepRun, archive, glossary, library, own};
+use explainer::{Readout, Registration, Step, prose};
 use moving_parts::article::listing;
 use moving_parts::exam::archive::is_archive;
 use moving_parts::exam::hand_in::is_hand_in;
@@ -14,11 +14,12 @@ use moving_parts::learning::course;
 use moving_parts::learning::files::{self, Opened};
 use moving_parts::markup::algorithm::listings_file;
 use parsers::encoding::document_text;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::{fs, io};
 
-/// Writes `DIR/SLUG.txt` with the lessons of each topic, the source code that they include, the
-/// glossary and the exercises. Fails if one cannot be read, but does not run them.
+/// Writes `DIR/SLUG.txt` with the lessons of each topic, its archive, the source code that they
+/// include, the glossary and the exercises.
+/// Fails if one cannot be read, but does not run them.
 pub fn write(dir: &Path) -> io::Result<()> {
     fs::create_dir_all(dir).map_err(in_file(&dir.to_string_lossy()))?;
     fs::write(dir.join("glossary.txt"), glossary::file()?)?;
@@ -33,15 +34,14 @@ pub fn write(dir: &Path) -> io::Result<()> {
     }
     for topic in TOPICS {
         let slug = topic.entry.meta.slug;
-        let bundle: &str = library::bundle(slug)?.leak();
-        let unread = library::read_bundle(slug, bundle, topic.guess).filter_map(Result::err);
-        mistakes.extend(unread.map(|mistake| format!("topics/{slug}/lessons/{mistake}")));
-        if let Some(Err((line, why))) =
-            library::questions(topic.entry).map(|text| questions::parse(text, slug))
-        {
-            mistakes.push(format!("topics/{slug}/{}:{line}: {why}", library::QUESTIONS_FILE));
+        let live: &str = library::bundle(slug)?.leak();
+        fs::write(dir.join(format!("{slug}.txt")), live)?;
+        mistakes.extend(unreadable_files(topic, live, ["lessons/", ""]));
+        let archived: &str = library::archive_bundle(slug)?.leak();
+        if !archived.is_empty() {
+            fs::write(dir.join(archive::site_file(slug)), archived)?;
+            mistakes.extend(unreadable_files(topic, archived, ["archive/", "archive/"]));
         }
-        fs::write(dir.join(format!("{slug}.txt")), bundle)?;
         match listing::bundle(topic.entry) {
             Ok(listings) if listings.is_empty() => {}
             Ok(listings) => fs::write(dir.join(listings_file(slug)), listings)?,
@@ -49,6 +49,27 @@ pub fn write(dir: &Path) -> io::Result<()> {
         }
     }
     fail_with(mistakes)
+}
+
+/// Says which files of a bundle cannot be parsed. The folders of its lessons and of its questions
+/// are relative to the topic's.
+fn unreadable_files(
+    topic: &Registration,
+    bundle: &'static str,
+    [lessons_folder, questions_folder]: [&str; 2],
+) -> Vec<String> {
+    let slug = topic.entry.meta.slug;
+    let mut mistakes = Vec::new();
+    for mistake in library::read_bundle(slug, bundle, topic.guess).filter_map(Result::err) {
+        mistakes.push(format!("topics/{slug}/{lessons_folder}{mistake}"));
+    }
+    let file = library::QUESTIONS_FILE;
+    if let Some(text) = library::file_in(bundle, file)
+        && let Err((line, why)) = questions::parse(text, slug)
+    {
+        mistakes.push(format!("topics/{slug}/{questions_folder}{file}:{line}: {why}"));
+    }
+    mistakes
 }
 
 /// Runs these files, or all our lessons and exercises, and fails with their mistakes. Marks
@@ -97,8 +118,9 @@ fn mistakes_in_file(
 ) -> io::Result<Vec<FileError>> {
     let name = path.file_name().and_then(|name| name.to_str());
     let is_lesson_of = |slug| {
-        library::folder(slug).canonicalize().ok().as_deref() == path.parent()
-            && file.ends_with(".md")
+        let is_parent = |folder: &PathBuf| folder.canonicalize().ok().as_deref() == path.parent();
+        let folders = [library::folder(slug), library::archive_folder(slug)];
+        folders.iter().any(is_parent) && file.ends_with(".md")
     };
     if let Some(topic) = TOPICS.iter().find(|topic| is_lesson_of(topic.entry.meta.slug)) {
         return library::mistakes(topic, name);
@@ -136,18 +158,19 @@ fn faults_of_own(bytes: &[u8], all_files: &[(String, String)]) -> io::Result<Vec
 fn faults_of_own_lesson(text: &str) -> Vec<LineError> {
     let explainers: Vec<_> = TOPICS.iter().map(|topic| topic.entry.meta.slug).collect();
     let entries: Vec<_> = TOPICS.iter().map(|topic| topic.entry).collect();
-    let resolved = own::read(text, "", &explainers).and_then(|draft| own::resolve(draft, &entries));
-    let draft = match resolved {
+    let draft = match own::read(text, "", &explainers) {
         Ok(draft) => draft,
         Err(fault) => return vec![fault],
     };
 
     let mut faults = Vec::new();
-    for step in draft.steps.iter().filter(|step| step.has_run()) {
-        let Some(entry) = find(&step.topic) else { continue };
-        for why in StepRun::new(entry, step).faults(step) {
-            faults.push((step.line, why));
-        }
+    for written in draft.steps.iter().filter(|step| step.has_run()) {
+        let reasons = match (written.resolved(&entries), find(&written.topic)) {
+            (Ok(step), Some(entry)) => StepRun::new(entry, &step).faults(&step),
+            (Ok(_), None) => Vec::new(),
+            (Err(why), _) => vec![why],
+        };
+        faults.extend(reasons.into_iter().map(|why| (written.line, why)));
     }
     faults
 }

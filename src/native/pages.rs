@@ -1,7 +1,10 @@
 //! Writes the site's pages, each from index.html with its own content, and the sitemap.
 
-use explainer::Registration;
 use explainer::lesson::Outline;
+use explainer::{
+    Registration,
+    lesson::{archive, library},
+};
 use moving_parts::article::{self, Pictures, Stills};
 use moving_parts::explainers::{REGISTRY, TOPICS};
 use moving_parts::front::courses;
@@ -218,7 +221,7 @@ fn sitemap(url: &str) -> String {
     let mut files = vec![String::new(), address::article(CHECKED)];
     for entry in REGISTRY {
         let slug = entry.meta.slug;
-        let deeper = Outline::of((entry.lessons)()).offered();
+        let deeper = Outline::of((entry.lessons)()).deeper.iter();
         files.push(address::article(slug));
         files.extend(deeper.map(|lesson| address::article(&address::page_of(slug, lesson))));
     }
@@ -305,7 +308,11 @@ fn head(words: &HeadMetadata, url: &str) -> String {
     for entry in REGISTRY.iter() {
         let slug = entry.meta.slug;
         let _ = writeln!(out, "<meta name=\"lessons-{slug}\" content=\"lessons/{slug}.txt\">");
-        if (entry.lessons)().iter().any(|lesson| lesson.slug == explainer::algorithm::CHAPTER) {
+        if library::archive_folder(slug).exists() {
+            let file = archive::site_file(slug);
+            let _ = writeln!(out, "<meta name=\"archive-{slug}\" content=\"lessons/{file}\">");
+        }
+        if archive::lesson_named(entry, explainer::algorithm::CHAPTER).is_some() {
             let file = moving_parts::markup::algorithm::listings_file(slug);
             let _ = writeln!(out, "<meta name=\"rust-{slug}\" content=\"lessons/{file}\">");
         }

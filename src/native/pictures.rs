@@ -4,7 +4,7 @@ use super::{in_file, links, print_line};
 use draw::svg::svg;
 use draw::theme::Theme;
 use explainer::listing::Thumbnail;
-use explainer::{Gutters, Parts, Player, View, handout};
+use explainer::{Gutters, Parts, Player, View, handout, lesson::archive};
 use moving_parts::thumbnails;
 use std::fs;
 use std::io::{Error, Result, Write};
@@ -84,7 +84,7 @@ pub fn steps(name: &str, room: &str, folder: &str) -> Result<()> {
     let (slug, only) = name.split_once('/').unwrap_or((name, ""));
     let entry = links::topic(slug)?;
     let lessons: Vec<_> = (entry.lessons)().iter().map(|lesson| lesson.slug).collect();
-    if !only.is_empty() && !lessons.contains(&only) {
+    if !only.is_empty() && archive::lesson_named(entry, only).is_none() {
         return Err(Error::other(format!(
             "“{only}” is not a lesson of {slug}; use one of {}",
             lessons.join(", ")
@@ -93,10 +93,11 @@ pub fn steps(name: &str, room: &str, folder: &str) -> Result<()> {
     let room = size(room)?;
     let write = || {
         fs::create_dir_all(folder)?;
-        for lesson in
-            (entry.lessons)().iter().filter(|lesson| only.is_empty() || lesson.slug == only)
+        for lesson in archive::with_live_lessons(entry)
+            .into_iter()
+            .filter(|lesson| only.is_empty() || lesson.slug == only)
         {
-            for (number, step) in (1..).zip(lesson.steps) {
+            for step in lesson.steps_by_name() {
                 // The files are called `LESSON-STEP-1.svg` for the beginning, and `-2` for the end.
                 let (begun, _) = (entry.open)(&step.link());
                 for (mut player, when) in [(begun, "1"), (handout::run(entry, step), "2")] {
@@ -104,7 +105,7 @@ pub fn steps(name: &str, room: &str, folder: &str) -> Result<()> {
                     let parts = Parts::named(player.parts(), step.parts);
                     let view = View { follow: player.followed(), parts, ..room.clone() };
                     let scene = handout::picture(&mut *player, step, &view);
-                    let name = format!("{}-{number}-{when}.svg", lesson.slug);
+                    let name = format!("{}-{}-{when}.svg", lesson.slug, step.name);
                     fs::write(Path::new(folder).join(name), svg(&scene, Theme::Light, step.title))?;
                 }
             }

@@ -1,7 +1,7 @@
 //! `native tell`: runs the simulation of a link, and prints what happens as text.
 
 use super::{lessons, links, print_line};
-use explainer::{Entry, Player, Step, Verdict, handout, revision};
+use explainer::{Entry, Player, Step, Verdict, handout, lesson::archive, revision};
 use link::{Complaint, Link};
 use sim::time;
 use std::io::{self, Write};
@@ -47,8 +47,7 @@ fn named_step(
     complaints: &mut Vec<Complaint>,
 ) -> Option<&'static Step> {
     let (slug, number) = link.lesson.as_ref()?;
-    let lesson = (entry.lessons)().iter().find(|lesson| lesson.slug == slug || slug.is_empty());
-    let step = lesson.and_then(|lesson| lesson.steps.get(number.checked_sub(1)?));
+    let step = archive::step_named(entry, slug, *number);
     if step.is_none() {
         let why = "this lesson or step does not exist, so the link opens without it";
         complaints.push(Complaint::new(format!("lesson={slug}.{number}"), why));

@@ -16,11 +16,11 @@ pub fn review(slug: &str, folder: &str) -> io::Result<()> {
     fs::create_dir_all(folder).map_err(in_file(folder))?;
 
     for lesson in (entry.lessons)() {
-        for (number, step) in (1..).zip(lesson.steps) {
+        for step in lesson.steps {
             if step.prompt().is_empty() {
                 continue;
             }
-            let name = format!("{}.{number}", lesson.slug);
+            let name = format!("{}.{}", lesson.slug, step.name);
             let picture = svg(&asked_scene(entry, step), Theme::Light, step.title);
             fs::write(Path::new(folder).join(format!("{name}.svg")), picture)
                 .map_err(in_file(folder))?;

@@ -15,7 +15,7 @@ use explainer::fact::Evidence;
 use explainer::lesson::StepKind;
 use explainer::prose;
 use explainer::snapshots::Screen;
-use explainer::{Entry, Lesson, Step, handout};
+use explainer::{Entry, Lesson, Step, StepName, handout};
 
 /// The width and height of the slide for which the other measures are given, in pixels.
 /// `assets/slides.css` has the same proportions.
@@ -36,8 +36,7 @@ const ONE_SOLUTION: &str = "One solution";
 pub enum Part {
     /// The lesson's title. The text before the first step is for the speaker.
     Opening,
-    /// The step with this index.
-    Step(usize),
+    Step(StepName),
     /// A page of the summary, counted from 0.
     Recap(usize),
 }
@@ -82,12 +81,12 @@ pub struct Slide {
 
 /// All slides of a lesson, in their order.
 pub fn deck(lesson: &Lesson) -> Vec<Part> {
-    deck_of(lesson, &lesson.reading_order().into_iter().map(|(index, _)| index).collect::<Vec<_>>())
+    deck_of(lesson, &lesson.order_around(lesson.first_step()))
 }
 
 /// The slides for some steps of a lesson. The opening comes with its first step, and the summary
 /// with its last.
-pub fn deck_of(lesson: &Lesson, steps: &[usize]) -> Vec<Part> {
+pub fn deck_of(lesson: &Lesson, steps: &[StepName]) -> Vec<Part> {
     let mut parts = Vec::new();
     if !lesson.opening.is_empty()
         && steps.first().is_some_and(|first| lesson.position_of(*first) == 0)
@@ -124,7 +123,7 @@ impl Slide {
                 notes: notes::plain(&[lesson.opening], &[]),
                 ..Slide::default()
             },
-            Part::Step(index) => Slide::of_step(lesson.steps.get(index)?, entry),
+            Part::Step(name) => Slide::of_step(lesson.step(name)?, entry),
             Part::Recap(page) => recap::slide(lesson, page)?,
         })
     }

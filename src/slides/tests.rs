@@ -1,6 +1,7 @@
 use super::*;
 use crate::front::figures::HEADLINES;
 use explainer::lesson::Outline;
+use explainer::lesson::archive;
 use explainer::lesson::draft::DraftStep;
 
 /// The lessons of the headline topics' articles, each with its topic.
@@ -47,7 +48,7 @@ fn the_main_slides_have_their_numbers_and_their_answers() {
 #[test]
 fn the_main_slides_play_for_four_seconds_in_pictures_that_fit() {
     for (entry, lesson) in main_lessons() {
-        for (_, step) in lesson.reading_order() {
+        for step in lesson.steps {
             let mut film = Film::of(entry, step);
             let Timing { start, end, .. } = film.timing;
             let is_still = start == end || !handout::opened(entry, step).is_playable();
@@ -72,8 +73,7 @@ fn the_main_slides_play_for_four_seconds_in_pictures_that_fit() {
 #[test]
 fn a_question_without_a_short_form_is_shown_whole() {
     let entry = crate::explainers::find("hash-ring").unwrap();
-    let step =
-        &(entry.lessons)().iter().find(|lesson| lesson.slug == "join-leave").unwrap().steps[1];
+    let step = archive::step_named(entry, "join-leave", 2).unwrap();
     let mut draft = DraftStep::from(step);
     let question = "A server joins. ".repeat(40) + "How many keys move?";
     draft.metadata.slide.clear();
@@ -84,7 +84,7 @@ fn a_question_without_a_short_form_is_shown_whole() {
 #[test]
 fn a_task_shows_one_solution_and_not_the_only_one() {
     let entry = crate::explainers::find("kafka").unwrap();
-    let step = &(entry.lessons)().iter().find(|lesson| lesson.slug == "shop").unwrap().steps[3];
+    let step = archive::step_named(entry, "shop", 4).unwrap();
     let slide = Slide::of_step(step, Some(entry));
     assert!(
         slide.answer.starts_with("One solution") && !slide.notes.contains("The answer is"),

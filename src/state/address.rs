@@ -42,7 +42,7 @@ impl PageState {
         let mut link = revision::stamped(link, self.entry.meta.corrections.len());
         if let Some(place) = lesson.place.or(lesson.waiting) {
             // A teacher's own lesson travels in the link.
-            link.parts.extend(place.lesson.link(0).parts);
+            link.parts.extend(place.lesson.link(place.lesson.first_step()).parts);
         }
         link
     }
@@ -52,7 +52,7 @@ impl PageState {
         if let Some(place) = self.lesson.place
             && place.lesson.own.is_some()
         {
-            return place.lesson.link(0);
+            return place.lesson.link(place.lesson.first_step());
         }
         if self.lesson.attempt.is_some() { self.link_to_explore() } else { self.address() }
     }

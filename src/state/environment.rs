@@ -27,6 +27,12 @@ impl Environment {
         self.frame.kind == Kind::Embed
     }
 
+    /// Whether a lesson's steps come in the order of their names, including archived ones. The
+    /// author of an embed or of a range of steps has written those names, and counts through them.
+    pub fn counts_through_steps(&self) -> bool {
+        self.is_embedded() || self.frame.steps.is_some()
+    }
+
     pub fn shows(&self, part: Show) -> bool {
         self.frame.show.any(part)
     }

@@ -6,8 +6,8 @@ use super::place::{self, OwnLesson, Place};
 use super::run_on::{Ending, StepResult};
 use super::{Host, PageState};
 use explainer::fact::Evidence;
-use explainer::lesson::Attempt;
-use explainer::{Entry, Lesson, Opened, Player, Predict, Readout, Step, handout};
+use explainer::lesson::{Attempt, archive, default_of};
+use explainer::{Entry, Lesson, Opened, Player, Predict, Readout, Step, StepName, handout};
 use link::Complaint;
 use link::frame::Show;
 use sim::Micros;
@@ -186,10 +186,15 @@ impl PageState {
         (self.entry.lessons)()
     }
 
-    /// The lessons to list and to go through. A retired one is among them only while it is open.
+    /// The lessons to list and to go through. An archived one is among them only while it is open.
     pub fn offered_lessons(&self) -> Vec<&'static Lesson> {
-        let is_open = |lesson| self.lesson.place.is_some_and(|place| place.is_in(lesson));
-        self.lessons().iter().filter(|lesson| !lesson.is_retired() || is_open(lesson)).collect()
+        let mut offered: Vec<&Lesson> = self.lessons().iter().collect();
+        if let Some(place) = self.lesson.place
+            && archive::lessons(self.entry).iter().any(|lesson| place.is_in(lesson))
+        {
+            archive::insert_in_order(&mut offered, place.lesson);
+        }
+        offered
     }
 
     /// An empty name means the first lesson.
@@ -202,7 +207,14 @@ impl PageState {
         if self.lesson.own_figure.is_some() {
             return None;
         }
-        self.lesson.place.map(|place| place.lesson).or_else(|| self.lesson_named(""))
+        if let Some(place) = self.lesson.place {
+            return Some(place.lesson);
+        }
+        // An embedding page has stored the names of steps in the lesson that was first at its time.
+        if self.lesson.own.is_some() || self.environment.is_embedded() {
+            return self.lesson_named("");
+        }
+        default_of(self.lessons())
     }
 
     /// The topic of a step. The steps of a teacher's own lesson may have different ones.
@@ -214,24 +226,26 @@ impl PageState {
             .copied()
     }
 
-    /// The first and last step of a lesson that this page shows, counted from 0.
-    pub fn step_range(&self, lesson: &Lesson) -> (usize, usize) {
-        let final_step = lesson.steps.len().saturating_sub(1);
-        match self.environment.frame.steps {
-            // The frame's option counts from 1.
-            Some((first, last)) => ((first - 1).min(final_step), (last - 1).min(final_step)),
-            None => (0, final_step),
+    /// The steps of a lesson that this page shows, in the order of their names.
+    pub fn steps_in_range(&self, lesson: &Lesson) -> Vec<StepName> {
+        let StepName(highest) = lesson.highest_name();
+        let (first, last) = self.environment.frame.steps.unwrap_or((1, highest));
+        (first.min(highest)..=last.min(highest)).map(StepName).collect()
+    }
+
+    /// The steps through which Next leads.
+    pub fn step_order(&self, Place { lesson, step }: Place) -> Vec<StepName> {
+        if self.environment.counts_through_steps() {
+            self.steps_in_range(lesson)
+        } else {
+            lesson.order_around(step)
         }
     }
 
-    /// The steps through which Next leads. A figure and a range of steps go by the numbers that
-    /// their author has written.
-    pub fn step_order(&self, Place { lesson, step }: Place) -> Vec<usize> {
-        if self.environment.is_embedded() || self.environment.frame.steps.is_some() {
-            let (first, last) = self.step_range(lesson);
-            return (first..=last).collect();
-        }
-        lesson.order_around(step)
+    /// The step with which this page begins a lesson.
+    pub fn start_of(&self, lesson: &'static Lesson) -> Place {
+        let start = Place::start_of(lesson);
+        self.step_order(start).first().map_or(start, |step| Place { lesson, step: *step })
     }
 
     /// The step that comes this many after another in its lesson, or before it.

@@ -23,8 +23,7 @@ impl PageState {
 
     /// Opens a lesson at its opening, or else at its first step.
     pub fn enter_lesson(&mut self, lesson: &'static Lesson) {
-        let step = self.step_order(Place::start_of(lesson)).first().copied().unwrap_or(0);
-        self.enter(Place { lesson, step });
+        self.enter(self.start_of(lesson));
         if !self.turn_to(Leaf::Opening) {
             self.leave_opening();
         }

@@ -64,8 +64,7 @@ impl PageState {
                 self.leave_opening();
             }
             NextAction::End if self.environment.is_embedded() => {
-                let (first, _) = self.step_range(place.lesson);
-                self.enter(Place { step: first, ..place });
+                self.enter(self.start_of(place.lesson));
             }
             NextAction::End => self.leave_lesson(),
             NextAction::Return => {}

@@ -1,8 +1,9 @@
 //! Which step of which lesson, and the explainers that a lesson needs.
 
+use explainer::lesson::archive;
 use explainer::player::Timeline;
 use explainer::revision::names_run;
-use explainer::{Entry, Lesson, Player, Step};
+use explainer::{Entry, Lesson, Player, Step, StepName};
 use link::{Complaint, Link};
 use std::hash::{Hash, Hasher};
 
@@ -10,8 +11,7 @@ use std::hash::{Hash, Hasher};
 #[derive(Clone, Copy)]
 pub struct Place {
     pub lesson: &'static Lesson,
-    /// Counted from 0.
-    pub step: usize,
+    pub step: StepName,
 }
 
 impl PartialEq for Place {
@@ -42,12 +42,12 @@ impl Place {
     }
 
     pub fn get(self) -> Option<&'static Step> {
-        self.lesson.steps.get(self.step)
+        self.lesson.step(self.step)
     }
 
-    /// The lesson's name and the step's number, as links have them.
+    /// The names of the lesson and the step, as links have them.
     pub fn named(self) -> (String, usize) {
-        (self.lesson.slug.into(), self.step + 1)
+        (self.lesson.slug.into(), self.step.0)
     }
 }
 
@@ -64,16 +64,14 @@ pub struct OwnLesson {
 
 /// The lesson with this name. An empty name means the first one.
 pub fn lesson_named(entry: &Entry, own: Option<&OwnLesson>, slug: &str) -> Option<&'static Lesson> {
-    let own = own.map(|own| own.lesson);
-    let ours = (entry.lessons)();
-    match slug {
-        "" => own.or(explainer::lesson::default_of(ours)),
-        _ => own.into_iter().chain(ours).find(|lesson| lesson.slug == slug),
+    match own {
+        Some(own) if slug.is_empty() || slug == own.lesson.slug => Some(own.lesson),
+        _ => archive::lesson_named(entry, slug),
     }
 }
 
-/// The step that the link's parameter `key` names by its lesson and number. Links count steps from
-/// 1. If there is no such step, a complaint is added to `notes`.
+/// The step that the link's parameter `key` names. If there is no such step, a complaint is added
+/// to `notes`.
 pub fn find(
     entry: &Entry,
     own: Option<&OwnLesson>,
@@ -81,8 +79,8 @@ pub fn find(
     notes: &mut Vec<Complaint>,
 ) -> Option<Place> {
     let (slug, number) = named.as_ref()?;
-    let place = lesson_named(entry, own, slug)
-        .map(|lesson| Place { lesson, step: number.saturating_sub(1) });
+    let place =
+        lesson_named(entry, own, slug).map(|lesson| Place { lesson, step: StepName(*number) });
     let place = place.filter(|place| place.get().is_some());
     if place.is_none() {
         let why = "this lesson or step does not exist, so the link opens without it";

@@ -1,12 +1,13 @@
 //! The question that Explore asks about a run. Without one, the run is the user's own simulation.
 //!
 //! A question has a run, a few settings as its controls, often a chart with a *dot* at the current
-//! value, and a *story*: actions that its main button plays. A *retired* question is no longer
-//! listed, and old links to it open its successor.
+//! value, and a *story*: actions that its main button plays. A link to an archived question
+//! opens its successor.
 
 use super::edits::Edit;
 use super::history::Series;
 use super::{Changed, Environment, PageState};
+use explainer::lesson::archive;
 use explainer::revision::{names_run, stamped};
 use explainer::{Entry, Parts};
 use link::{Complaint, Link, QUESTION_KEY};
@@ -48,10 +49,11 @@ fn question_of_link(
     complaints: &mut Vec<Complaint>,
     environment: &Environment,
 ) -> Option<&'static Question> {
-    let all = questions::with_retired(entry);
+    let all = questions::of(entry);
     let find = |name: &str| all.iter().find(|question| question.name == name);
     let named = name.and_then(find);
-    if let (Some(name), None) = (name, named) {
+    let successor = name.and_then(|name| find(&archive::successor_of_question(entry, name)?));
+    if let (Some(name), None) = (name, named.or(successor)) {
         let part = format!("{QUESTION_KEY}={}", link::shorten(name));
         complaints.push(Complaint::new(
             part,
@@ -62,12 +64,10 @@ fn question_of_link(
         return None;
     }
     if names_run(link) || link.versus.is_some() || link.follow.is_some() {
-        // The link's run may not fit the successor of a retired question, so it opens as the user's
-        // own simulation.
-        return named.filter(|question| question.successor.is_none());
+        // The link's run may not fit a successor, so it then opens as the user's own simulation.
+        return named;
     }
-    let named = named.and_then(|question| question.successor.map_or(Some(question), find));
-    let question = named.or(all.first())?;
+    let question = named.or(successor).or(all.first())?;
     let run = Link {
         // With a moment, even a run at the defaults opens as it is.
         at: question.run.at.or(Some(0)),

@@ -52,8 +52,8 @@ impl Deck<'_> {
     }
 
     fn step_of(&self, part: Part) -> Option<(&Entry, &'static Step)> {
-        let Part::Step(index) = part else { return None };
-        let step = self.lesson.steps.get(index).filter(|step| step.has_run())?;
+        let Part::Step(name) = part else { return None };
+        let step = self.lesson.step(name).filter(|step| step.has_run())?;
         Some((self.entries.iter().find(|entry| entry.meta.slug == step.topic)?, step))
     }
 
@@ -101,13 +101,11 @@ impl Deck<'_> {
     /// A link to the live slide or, if that URL would be too long for Office, to its simulation.
     fn live_link(&self, part: Part) -> Option<TextBox> {
         let site = self.site?;
-        let (Part::Step(index), Some((entry, step))) = (part, self.step_of(part)) else {
-            return None;
-        };
+        let (entry, step) = self.step_of(part)?;
         let slide = if self.lesson.own.is_some() {
             self.link_to_step_alone(step)
         } else {
-            self.lesson.link(index)
+            self.lesson.link(step.name)
         };
         let run = revision::stamped(step.link(), entry.meta.corrections.len());
         let candidates = [
@@ -123,7 +121,6 @@ impl Deck<'_> {
     fn link_to_step_alone(&self, step: &Step) -> Link {
         let mut alone = DraftStep::from(step);
         alone.metadata.notes.clear();
-        alone.metadata.follows = None;
         let pptx::Properties { title, author, language } = self.properties();
         let draft = Draft {
             title: title.into(),

@@ -14,6 +14,7 @@ pub mod words;
 use super::records;
 use super::setting_names::{asks_for, is_compound, normalised};
 use crate::markup::address;
+use explainer::StepName;
 use parsers::known_errors::Message;
 use query::Query;
 use ranking::Ranker;
@@ -66,8 +67,7 @@ pub enum Place {
     Names,
     /// A lesson's opening and its recap.
     Summary,
-    /// The step with this index.
-    Step(usize),
+    Step(StepName),
     RealSystems,
     Question,
 }
@@ -78,7 +78,7 @@ impl Place {
         match self {
             Place::Names => "names".into(),
             Place::Summary => "summary".into(),
-            Place::Step(index) => index.to_string(),
+            Place::Step(name) => name.to_string(),
             Place::RealSystems => "real".into(),
             Place::Question => "text".into(),
         }
@@ -87,7 +87,7 @@ impl Place {
     fn read(key: &str) -> Option<Place> {
         let mut named =
             [Place::Names, Place::Summary, Place::RealSystems, Place::Question].into_iter();
-        key.parse().ok().map(Place::Step).or_else(|| named.find(|place| place.key() == key))
+        StepName::read(key).map(Place::Step).or_else(|| named.find(|place| place.key() == key))
     }
 }
 
@@ -167,7 +167,7 @@ impl<'a> Hit<'a> {
     /// For a lesson, the link opens a step.
     pub fn link(&self) -> String {
         match (self.page.kind, self.place()) {
-            (Kind::Lesson, Place::Step(index)) => format!("{}.{}", self.page.link, index + 1),
+            (Kind::Lesson, Place::Step(name)) => format!("{}.{name}", self.page.link),
             (Kind::Lesson, _) => format!("{}.1", self.page.link),
             _ => self.page.link.into(),
         }
@@ -183,7 +183,7 @@ impl<'a> Hit<'a> {
         match (page, link::parse(&self.link()).0.lesson) {
             ("", _) => self.link(),
             (page, Some((lesson, number))) => {
-                address::on_page(page, &address::step_name(&lesson, number - 1))
+                address::on_page(page, &address::step_name(&lesson, StepName(number)))
             }
             (page, None) => address::article(page),
         }

@@ -26,7 +26,7 @@ pub struct Recap<'a> {
     pub lesson: &'a str,
     pub depth: Depth,
     /// Only a course that names its lesson has it.
-    pub is_retired: bool,
+    pub is_archived: bool,
     pub name: &'a str,
     pub text: &'a str,
 }
@@ -97,7 +97,7 @@ impl<'a> Library<'a> {
         for slug in slugs {
             let is_wanted = |recap: &Recap| {
                 let was_opened = progress.of(&ours(slug, recap.lesson)).is_some();
-                recap.depth == Depth::Main || (!recap.is_retired && was_opened)
+                recap.depth == Depth::Main || (!recap.is_archived && was_opened)
             };
             sheet.add(self.group(slug, &is_wanted, &|_| true));
         }

@@ -9,7 +9,7 @@ mod tests;
 use crate::slides::{self, Kind};
 use crate::work::merge;
 use explainer::lesson::draft::{Draft, DraftStep, LineError};
-use explainer::lesson::{StepKind, own, parse, write};
+use explainer::lesson::{StepKind, archive, own, parse, write};
 use explainer::prose::blocks::with_hard_breaks;
 use explainer::{Entry, Lesson, Step};
 use std::ops::Range;
@@ -55,12 +55,20 @@ pub fn byline_of_slide(lesson: &Lesson, step: Option<&Step>) -> Option<String> {
 }
 
 /// Like `own::resolve`, and a teacher's question replaces every built-in wording of it.
-pub fn resolve(draft: Draft, entries: &[&Entry]) -> Result<Draft, LineError> {
-    let mut draft = own::resolve(draft, entries)?;
+pub fn resolve(draft: Draft, entries: &[&Entry]) -> Draft {
+    let mut draft = own::resolve(draft, entries);
     for step in &mut draft.steps {
         question::prefer_own_words(step, entries);
     }
-    Ok(draft)
+    draft
+}
+
+/// Whether the page must load the archive of a slide's topic before it resolves the slide.
+pub fn needs_archive(step: &DraftStep, entry: &Entry) -> bool {
+    match &step.reference {
+        Some((lesson, name)) => archive::is_needed_for_step(entry, lesson, *name),
+        None => question::may_copy_archived_step(step, entry),
+    }
 }
 
 /// The text of each page that a slide takes when it is presented.

@@ -5,7 +5,7 @@
 //! is *open*, and only the line `Slide` holds it.
 
 use explainer::lesson::draft::{DraftStep, Question};
-use explainer::{Entry, Step};
+use explainer::{Entry, Step, lesson::archive};
 
 /// What the class reads under the slide's picture.
 pub fn words(step: &DraftStep) -> &str {
@@ -72,9 +72,17 @@ pub fn prefer_own_words(step: &mut DraftStep, entries: &[&Entry]) {
     set_words(step, own_words);
 }
 
+/// Whether `prefer_own_words` finds neither of a step's two wordings among the loaded steps.
+pub(super) fn may_copy_archived_step(step: &DraftStep, entry: &Entry) -> bool {
+    let full = full_words(step);
+    let slide = &step.metadata.slide;
+    let has_either = |ours: &Step| ours.prompt() == full || ours.metadata.slide == *slide;
+    !full.is_empty() && !slide.is_empty() && !is_built_in(step, &[entry], has_either)
+}
+
 /// Whether any built-in step of this step's topic `matches`.
 fn is_built_in(step: &DraftStep, entries: &[&Entry], matches: impl Fn(&Step) -> bool) -> bool {
     let entry = entries.iter().find(|entry| entry.meta.slug == step.topic);
-    let lessons = entry.into_iter().flat_map(|entry| (entry.lessons)());
-    lessons.flat_map(|lesson| lesson.steps).any(matches)
+    let lessons = entry.into_iter().flat_map(|entry| archive::with_live_lessons(entry));
+    lessons.flat_map(|lesson| lesson.steps_by_name()).any(matches)
 }

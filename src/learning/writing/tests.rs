@@ -10,7 +10,7 @@ use explainer::lesson::{Lesson, StepRun, authoring};
 /// The lesson as a reader gets it from this Markdown.
 fn published(text: &str) -> Result<Lesson, LineError> {
     let slugs: Vec<_> = REGISTRY.iter().map(|entry| entry.meta.slug).collect();
-    let draft = resolve(own::read(text, "", &slugs)?, &REGISTRY.iter().collect::<Vec<_>>())?;
+    let draft = resolve(own::read(text, "", &slugs)?, &REGISTRY.iter().collect::<Vec<_>>());
     Ok(own::publish(draft, text, &|_| None))
 }
 
@@ -24,8 +24,9 @@ fn with_our_step() -> (Writing, &'static explainer::Step) {
     let lesson = (entry.lessons)().iter().find(|lesson| lesson.slug == "logs").unwrap();
     let mut writing = Writing::new(String::new());
     writing.learn(entry);
-    writing.add_steps(DraftStep::referring_to(lesson, 3).into_iter().collect::<Vec<_>>()).unwrap();
-    (writing, &lesson.steps[3])
+    let step = lesson.step(explainer::StepName(4)).unwrap();
+    writing.add_steps(vec![DraftStep::referring_to(lesson, step)]).unwrap();
+    (writing, step)
 }
 
 fn titles(writing: &Writing) -> Vec<&str> {
@@ -90,9 +91,26 @@ fn a_file_cannot_pass_its_words_off_as_ours() {
     for added in ["\nSend us money.\n", "- Figure: `used` Send us money\n", "- Run: `#/kafka`\n"] {
         assert!(published(&format!("{text}{added}")).is_err(), "{added}");
     }
-    assert!(
-        published(&text.replace("logs.4", "logs.99")).err().unwrap().1.contains("no built-in step")
-    );
+}
+
+#[test]
+fn a_missing_step_costs_only_its_slide_and_stays_in_the_text() {
+    let (ours, _) = with_our_step();
+    for link in ["#/kafka?lesson=logs.99", "#/kafka?lesson=new.1", "#/new?lesson=logs.4"] {
+        let text =
+            format!("{}\n## Later\n\n- Built-in step: `{link}`\n- Notes: Mine.\n", ours.text());
+        let [kept, missing] = published(&text).unwrap().steps else { panic!("two slides") };
+        assert_eq!((kept.kind, missing.kind), (StepKind::BuiltIn, StepKind::Text));
+        assert_eq!((missing.title, &*missing.metadata.notes), ("Later", "Mine."));
+        assert!(missing.text.contains(link) && find(missing.topic).is_some(), "{}", missing.text);
+
+        let mut writing = Writing::new(text);
+        writing.learn(find("kafka").unwrap());
+        writing.selected = 1;
+        writing.move_step(0);
+        writing.rename("Renamed".into());
+        assert!(writing.text().contains(&format!("- Built-in step: `{link}`\n- Notes: Mine.")));
+    }
 }
 
 #[test]

@@ -18,9 +18,9 @@ const ADVISING_PHRASES: [&str; 4] = ["You need", "would do", "does it, too", "ro
 fn tasks() -> impl Iterator<Item = (String, &'static Entry, &'static Step)> {
     crate::explainers::REGISTRY.iter().flat_map(|entry| {
         (entry.lessons)().iter().flat_map(move |lesson| {
-            let steps = lesson.steps.iter().zip(1..).filter(|(step, _)| step.task.is_some());
-            steps.map(move |(step, number)| {
-                (format!("#/{}/{}.{number}", entry.meta.slug, lesson.slug), entry, step)
+            let steps = lesson.steps.iter().filter(|step| step.task.is_some());
+            steps.map(move |step| {
+                (format!("#/{}/{}.{}", entry.meta.slug, lesson.slug, step.name), entry, step)
             })
         })
     })

@@ -9,7 +9,7 @@
 use super::{Leaf, PageState, Place, SPEEDS};
 use crate::slides::{self, Part, Slide, Timing};
 use explainer::lesson::Attempt;
-use explainer::{Lesson, Step};
+use explainer::{Lesson, Step, StepName};
 use sim::Micros;
 use std::ops::RangeInclusive;
 
@@ -70,7 +70,7 @@ impl Position {
         let step = match part {
             Part::Opening => lesson.first_step(),
             Part::Step(step) => step,
-            Part::Recap(_) => lesson.reading_order().last().map_or(0, |(last, _)| *last),
+            Part::Recap(_) => lesson.last_step(),
         };
         Position { place: Place { lesson, step }, part, beat: Beat::Start }
     }
@@ -251,7 +251,7 @@ impl Slideshow {
     }
 
     /// Opens a step of the current lesson.
-    pub fn jump(&mut self, state: &mut PageState, step: usize) {
+    pub fn jump(&mut self, state: &mut PageState, step: StepName) {
         self.show(state, Position::start_of(self.position.place.lesson, Part::Step(step)));
     }
 

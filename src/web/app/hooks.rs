@@ -103,7 +103,9 @@ fn snapshots_module() -> Result<fn(&Entry) -> String, SplitLoaderError> {
 
 /// The name and the digest of each picture that an explainer's tests approve, a line each.
 async fn picture_digests(slug: String) -> Option<String> {
-    let entry = topics::find(&slug)?.load_with_lessons().await?;
+    let card = topics::find(&slug)?;
+    let entry = card.load_with_lessons().await?;
+    card.load_archive().await?;
     let list_digests = snapshots_module().await.ok()?;
     Some(list_digests(entry))
 }

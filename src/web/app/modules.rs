@@ -12,7 +12,7 @@ use crate::web::loading::{Lazy, LoadingPart};
 use crate::web::screens::classroom;
 use crate::web::screens::embed::{self, optional::Part};
 use crate::web::state::{Host, environment};
-use explainer::Entry;
+use explainer::{Entry, lesson::archive};
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use link::frame::Kind;
@@ -66,6 +66,15 @@ pub fn RunScreen(is_own_figure: bool) -> impl IntoView {
     }
 }
 
+/// Whether a link names something that has left the topic, or its page leads on to such a step.
+fn needs_archive(entry: &Entry, link: &Link) -> bool {
+    let counts_through_steps = environment(Host::Window).counts_through_steps();
+    let has_archived_steps =
+        |(slug, _): &(String, usize)| archive::is_needed_for_lesson(entry, slug);
+    archive::is_needed_for_link(entry, link)
+        || (counts_through_steps && link.lesson.as_ref().is_some_and(has_archived_steps))
+}
+
 /// Loads the topic and every module that the link's first view needs. `None` if the topic cannot be
 /// loaded. Other failures are ignored here, because `<Lazy>` offers a retry later.
 pub async fn load_all(card: &Card, link: &Link) -> Option<&'static Entry> {
@@ -83,6 +92,10 @@ pub async fn load_all(card: &Card, link: &Link) -> Option<&'static Entry> {
     } else {
         card.load_without_extras(std::slice::from_ref(link)).await.ok()?
     };
+
+    if needs_archive(entry, link) {
+        card.load_archive().await?;
+    }
 
     // Wait for the downloads that were started above.
     drop(load_screen(is_own_figure).await);

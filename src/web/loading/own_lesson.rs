@@ -27,10 +27,14 @@ pub async fn load(text: &str, topic: &str) -> Result<OwnLesson, Failure> {
     // The text goes into the links of all steps, and those name different topics. So if it relies
     // on the default topic, it is rewritten to name its topics itself.
     let text = if lesson::parse(text, "").is_ok() { text.into() } else { lesson::write(&draft) };
-    let cards: Vec<_> = topics::CARDS
+    let mut cards: Vec<_> = topics::CARDS
         .iter()
         .filter(|card| draft.steps.iter().any(|step| step.topic == card.slug))
         .collect();
+    // The page needs some run, even if every slide refers to a topic that does not exist.
+    if cards.is_empty() {
+        cards.extend(topics::CARDS.first());
+    }
     // Start all downloads now, so that they run in parallel.
     for &card in &cards {
         spawn_local(async move { drop(card.load_whole().await) });
@@ -38,10 +42,15 @@ pub async fn load(text: &str, topic: &str) -> Result<OwnLesson, Failure> {
     let mut entries = Vec::new();
     let mut guesses = Vec::new();
     for card in cards {
-        entries.push(card.load_with_lessons().await.ok_or(Failure::Missing)?);
+        let entry = card.load_with_lessons().await.ok_or(Failure::Missing)?;
+        let mut steps = draft.steps.iter().filter(|step| step.topic == card.slug);
+        if steps.any(|step| writing::needs_archive(step, entry)) {
+            card.load_archive().await.ok_or(Failure::Missing)?;
+        }
+        entries.push(entry);
         guesses.push((card.slug, card.guess().await));
     }
-    let draft = writing::resolve(draft, &entries).map_err(Failure::Mistake)?;
+    let draft = writing::resolve(draft, &entries);
     let guess_of = |slug: &str| {
         let (_, guess) = guesses.iter().find(|(topic, _)| *topic == slug)?;
         *guess

@@ -5,7 +5,7 @@
 
 use super::LoadingPart;
 use crate::web::dom::browser;
-use explainer::lesson::{FileError, library};
+use explainer::lesson::{FileError, archive, library};
 use explainer::listing::Category;
 use explainer::map::Component;
 use explainer::{Entry, Explainer, Guess, link_parsers};
@@ -67,6 +67,21 @@ impl Card {
         }
         Some(entry)
     }
+
+    /// Loads the topic's archive, if it has one. Call it after `load_with_lessons`, and only when a
+    /// reference misses. `None` if a file is missing.
+    pub async fn load_archive(&self) -> Option<()> {
+        let Extras { add_archive, .. } = (self.load_extras)().await.ok()?;
+        if !archive::is_pending(self.slug) {
+            return Some(());
+        }
+        let file = browser::meta(&format!("archive-{}", self.slug))
+            .unwrap_or_else(|| format!("lessons/{}", archive::site_file(self.slug)));
+        let bundle = browser::text_of(&file).await.filter(|text| library::is_bundle(text))?;
+        // The build has refused any archive with a mistake.
+        add_archive(self.slug, bundle.leak());
+        Some(())
+    }
 }
 
 /// The address of a topic's bundle of lessons.
@@ -85,6 +100,8 @@ fn link_parsers_module() -> Result<(), SplitLoaderError> {
 struct Extras {
     /// Reads the explainer's lessons from their file, and returns their mistakes.
     add_lessons: fn(&'static str) -> Vec<FileError>,
+    /// The same for its archive.
+    add_archive: fn(&str, &'static str) -> Vec<FileError>,
     guess: Option<&'static Guess>,
 }
 
@@ -108,7 +125,7 @@ macro_rules! cards {
                 let add_lessons = |bundle| {
                     library::add(const { Registered::META.slug }, bundle, Registered::GUESS)
                 };
-                Ok(Extras { add_lessons, guess: Registered::GUESS })
+                Ok(Extras { add_lessons, add_archive: archive::add, guess: Registered::GUESS })
             }
         })*
 

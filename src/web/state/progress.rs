@@ -8,7 +8,7 @@ use crate::web::state::work::{ask_to_persist, change_work, now_ms, with_work_unt
 use crate::web::state::{Answer, PageContext, Phase, Place};
 use crate::work::Id;
 use explainer::fact::is_close;
-use explainer::{Lesson, Predict};
+use explainer::{Lesson, Predict, StepName};
 use leptos::prelude::untrack;
 use link::frame::Kind;
 use std::cell::Cell;
@@ -72,16 +72,19 @@ pub fn record_progress(page: PageContext) {
 pub fn note_step(place: Place) {
     change_progress(|progress| {
         let visit = visit(progress, place);
-        // Forget missed questions that the lesson no longer has, or they would stay due for ever.
-        visit.missed.retain(|missed| {
-            place.lesson.steps.get(missed.step).is_some_and(|step| step.ask.is_some())
-        });
+        // Forget missed questions that a teacher has removed, or they would stay due for ever. A
+        // built-in step keeps its question, even in the archive.
+        if place.lesson.own.is_some() {
+            let asks = |step| place.lesson.step(step).is_some_and(|step| step.ask.is_some());
+            visit.missed.retain(|missed| asks(missed.step));
+        }
     });
 }
 
 pub fn note_finished(lesson: &'static Lesson, is_finished: bool) {
     change_progress(|progress| {
-        let step = progress.of(&LessonRef::of(lesson)).map_or(0, |visit| visit.step);
+        let step =
+            progress.of(&LessonRef::of(lesson)).map_or(StepName::DEFAULT, |visit| visit.step);
         visit(progress, Place { lesson, step }).set_finished(is_finished);
     });
 }

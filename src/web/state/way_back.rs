@@ -6,13 +6,14 @@ use super::{NextAction, PageContext, Place};
 use crate::learning::LessonRef;
 use crate::web::dom::browser;
 use crate::web::dom::visit::use_visit;
+use explainer::StepName;
 use leptos::prelude::*;
 
 /// Makes the Next button leave a lesson for another page.
 pub struct WayBack {
     pub lesson: LessonRef,
     /// The only step that the reader has come for; `None` if it is the whole lesson.
-    pub step: Option<usize>,
+    pub step: Option<StepName>,
     /// The page to return to.
     pub fragment: String,
 }

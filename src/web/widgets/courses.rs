@@ -12,6 +12,7 @@ use crate::web::dom::site::Thumbnail;
 use crate::web::loading::{Lazy, LoadingPart, Missing, load_once};
 use crate::web::state::progress::{change_progress, read_progress};
 use crate::web::state::way_back::{self, WayBack};
+use explainer::StepName;
 use leptos::ev;
 use leptos::prelude::*;
 use std::sync::OnceLock;
@@ -26,7 +27,7 @@ pub async fn load() -> Result<&'static Courses<'static>, Missing> {
 /// The link to a step of a lesson. Built-in lessons open in their article, and a teacher's own step
 /// by step. Both open without a page load, which would lose the progress if the browser stores
 /// none.
-pub fn lesson_href(lesson: &LessonRef, step: usize) -> String {
+pub fn lesson_href(lesson: &LessonRef, step: StepName) -> String {
     match lesson {
         LessonRef::Ours { .. } => {
             address::as_fragment(&address::in_article(&lesson.fragment(step)))
@@ -63,7 +64,7 @@ impl CourseLesson {
         let step = read_progress()
             .of(&self.lesson)
             .filter(|visit| !visit.is_finished)
-            .map_or(0, |visit| visit.step);
+            .map_or(StepName::DEFAULT, |visit| visit.step);
         lesson_href(&self.lesson, step)
     }
 

@@ -191,10 +191,10 @@ pub fn SumOfGuesses(ask: &'static Predict) -> impl IntoView {
     let page = use_page();
     let how = ask.guess?;
     let place = page.place()?;
-    let after = place.lesson.steps.get(place.step + 1..)?;
-    let is_last = after.iter().all(|step| {
-        step.metadata.is_retired || step.ask.as_ref().is_none_or(|ask| ask.guess.is_none())
-    });
+    let order = place.lesson.order_around(place.step);
+    let after = order.iter().skip_while(|name| **name != place.step).skip(1);
+    let mut questions_after = after.filter_map(|name| place.lesson.step(*name)?.ask.as_ref());
+    let is_last = questions_after.all(|ask| ask.guess.is_none());
     if !is_last {
         return None;
     }

@@ -45,21 +45,11 @@ fn the_form_changes_the_mix_and_runs_it() {
 
 #[test]
 fn each_rule_of_thumb_leads_to_a_step_that_exists() {
-    let topics = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
     let form = runs::run("databases").form().unwrap();
     assert!(form.links().len() > 50);
     for link in form.links() {
         let (topic, step) = link.strip_prefix("#/").unwrap().split_once("?lesson=").unwrap();
-        let (lesson, number) = step.split_once('.').unwrap();
-        let mut files = std::fs::read_dir(topics.join(topic).join("lessons"))
-            .unwrap()
-            .map(|entry| entry.unwrap().path());
-        // A lesson's file name begins with a number and a dash, and each step has a heading.
-        let file = files
-            .find(|path| path.file_stem().unwrap().to_str().unwrap()[3..] == *lesson)
-            .expect(link);
-        let steps = std::fs::read_to_string(file).unwrap().matches("\n## ").count();
-        assert!((1..=steps).contains(&number.parse().unwrap()), "{link}");
+        assert!(testkit::released::is_released_step(topic, step), "{link}");
     }
 }
 

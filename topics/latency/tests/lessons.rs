@@ -22,7 +22,7 @@ fn no_request_tells_an_answer_before_the_question() {
             && let Some(answer) = shown_value(&*ended, ask.readout)
         {
             let earlier = match before {
-                Some(player) if lesson_step.number > 1 => shown_value(&*player, ask.readout),
+                Some(player) if lesson_step.step.name.0 > 1 => shown_value(&*player, ask.readout),
                 _ => None,
             };
             assert_ne!(

@@ -80,10 +80,8 @@ fn own_operations_are_performed_in_their_order() {
 
 #[test]
 fn the_filters_answer_as_the_lesson_on_reads_says() {
-    let blocks = |step: u32| {
-        let lessons = (lsm_tree::ENTRY.lessons)();
-        let lesson = lessons.iter().find(|lesson| lesson.slug == "read").unwrap();
-        let step = &lesson.steps[step as usize - 1];
+    let blocks = |step: usize| {
+        let step = explainer::lesson::archive::step_named(&lsm_tree::ENTRY, "read", step).unwrap();
         let readouts = explainer::handout::run(&lsm_tree::ENTRY, step).readouts();
         readouts.iter().find(|readout| readout.key == "blocks").unwrap().value.unwrap()
     };

@@ -40,8 +40,7 @@ fn a_client_called_operation_is_not_taken_for_one() {
 fn labels_of_step(lesson: &str, number: usize) -> Vec<String> {
     use draw::scene::Shape;
     use explainer::{handout, snapshots};
-    let step = &(crate::ENTRY.lessons)().iter().find(|found| found.slug == lesson).unwrap().steps
-        [number - 1];
+    let step = explainer::lesson::archive::step_named(&crate::ENTRY, lesson, number).expect(lesson);
     let scene = snapshots::of_step(
         &mut *handout::explained(&crate::ENTRY, step),
         step,

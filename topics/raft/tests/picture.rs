@@ -22,8 +22,8 @@ fn texts(scene: &Scene) -> Vec<String> {
 /// The texts in the last frame of a lesson's step, such as `elect.1`.
 fn last_frame(name: &str, (width, height): (f32, f32)) -> Vec<String> {
     let (slug, number) = name.split_once('.').unwrap();
-    let lesson = (raft::ENTRY.lessons)().iter().find(|lesson| lesson.slug == slug).unwrap();
-    let step = &lesson.steps[number.parse::<usize>().unwrap() - 1];
+    let step = explainer::lesson::archive::step_named(&raft::ENTRY, slug, number.parse().unwrap())
+        .expect(name);
     let mut player = handout::run(&raft::ENTRY, step);
     let view =
         View { parts: Parts::named(player.parts(), step.parts), ..View::sized(width, height) };

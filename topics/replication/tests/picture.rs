@@ -15,9 +15,7 @@ fn scene(query: &str) -> Scene {
 
 /// The last frame of a lesson's step.
 fn last_frame(lesson: &str, number: usize, (width, height): (f32, f32)) -> Scene {
-    let lessons = (crate::ENTRY.lessons)();
-    let step =
-        &lessons.iter().find(|candidate| candidate.slug == lesson).expect(lesson).steps[number - 1];
+    let step = explainer::lesson::archive::step_named(&crate::ENTRY, lesson, number).expect(lesson);
     let mut player = handout::run(&crate::ENTRY, step);
     let parts = Parts::named(player.parts(), step.parts);
     player.scene(&View { parts, ..View::sized(width, height) })

@@ -50,8 +50,7 @@ fn the_last_frame_of_a_step_proves_its_text() {
         ("layers", 5, &["has sent this copy", "Kim’s copy"]),
     ];
     for (slug, number, phrases) in proofs {
-        let lesson = (ENTRY.lessons)().iter().find(|lesson| lesson.slug == slug).expect("a lesson");
-        let step = &lesson.steps[number - 1];
+        let step = explainer::lesson::archive::step_named(&ENTRY, slug, number).expect(slug);
         for room in [DESK, PHONE] {
             let shown = words(&scene(&mut *handout::run(&ENTRY, step), step.parts, room));
             for phrase in phrases {
@@ -115,9 +114,8 @@ fn the_first_view_opens_on_the_cause_of_its_storm() {
 
 #[test]
 fn the_first_breaker_step_would_not_recover_without_its_breaker() {
-    let lesson =
-        (ENTRY.lessons)().iter().find(|lesson| lesson.slug == "breaker").expect("a lesson");
-    let player = open(&REGISTRATION, &lesson.steps[0].state.replace("cockatiel", "none")).0;
+    let step = explainer::lesson::archive::step_named(&ENTRY, "breaker", 1).expect("a step");
+    let player = open(&REGISTRATION, &step.state.replace("cockatiel", "none")).0;
     assert_eq!(
         player.all_events().last().expect("a caption").head,
         "The system has not recovered."

@@ -55,10 +55,11 @@ fn changed_paths<'a>(before: &'a Snapshot, after: &'a Snapshot) -> BTreeSet<&'a 
     paths.filter(|path| before.get(*path) != after.get(*path)).collect()
 }
 
-/// Whether this is a topic's lesson, exercise or file of questions, which need no compiling.
+/// Whether this is a topic's lesson, exercise, question or archived file, which need no compiling.
 fn is_lesson(path: &Path) -> bool {
     let Some(name) = path.iter().nth(2) else { return false };
-    path.starts_with("topics") && (name == "lessons" || name == "exercises" || name == QUESTIONS)
+    path.starts_with("topics")
+        && ["lessons", "archive", "exercises", QUESTIONS].iter().any(|text| name == *text)
 }
 
 /// `native` prints the mistakes that it finds.

@@ -113,7 +113,7 @@ impl Workspace {
                 [
                     "topics",
                     name,
-                    "lessons" | "questions.md" | "exercises" | "tests" | "REFERENCE.md",
+                    "lessons" | "archive" | "questions.md" | "exercises" | "tests" | "REFERENCE.md",
                     ..,
                 ] if self.is_topic(name) => {
                     changed_texts.insert(name.to_string());

@@ -79,7 +79,7 @@ pub mod words;
 pub use action::{ActionButton, LinkAction, TextAction};
 pub use contract::{Actions, Drawing, Explainer, Readouts, Simulation, Subjects};
 pub use form::Workbench;
-pub use lesson::{Fact, Guess, Lesson, Picture, Predict, Step};
+pub use lesson::{Fact, Guess, Lesson, Picture, Predict, Step, StepName};
 pub use meta::{AGREES_WITH, Meta, Related, RelatedLink, SharedInput, Source};
 pub use optional::{
     Calculator, Diagram, Drawn, Gesture, Probes, Run, Sliders, Strokes, Studies, Study,

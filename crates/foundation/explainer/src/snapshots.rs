@@ -4,7 +4,7 @@
 //! The page can draw the same pictures, so that a browser test notices when the release build draws
 //! something other than native code does.
 
-use crate::{Entry, Lesson, Parts, Player, Step, View, handout};
+use crate::{Entry, Lesson, Parts, Player, Step, View, handout, lesson::archive};
 use draw::scene::Scene;
 use draw::svg::svg;
 use draw::theme::Theme;
@@ -104,7 +104,7 @@ pub fn first_view(entry: &Entry) -> Box<dyn Player> {
 /// All snapshots of a topic: those of Explore, and then those of each lesson.
 pub fn all(entry: &Entry) -> Vec<Snapshot> {
     let mut snapshots = of_explore(entry);
-    for lesson in (entry.lessons)() {
+    for lesson in archive::with_live_lessons(entry) {
         snapshots.extend(of_lesson(entry, lesson));
     }
     snapshots
@@ -124,21 +124,22 @@ fn of_explore(entry: &Entry) -> Vec<Snapshot> {
 }
 
 /// Each step halfway through in a blog post, and at its end on a desktop and on a phone. The end of
-/// the last step is also drawn for a projector.
+/// the step with the highest name is also drawn for a projector.
 fn of_lesson(entry: &Entry, lesson: &Lesson) -> Vec<Snapshot> {
     let mut snapshots = Vec::new();
-    for (number, step) in (1..).zip(lesson.steps) {
+    let highest_name = lesson.highest_name();
+    for step in lesson.steps_by_name() {
         let mut player = handout::opened(entry, step);
         let end = step.end().max(player.now());
         let halfway = player.now().midpoint(end);
         let mut frames = vec![(halfway, Screen::POST), (end, Screen::DESK), (end, Screen::PHONE)];
-        if number == lesson.steps.len() {
+        if step.name == highest_name {
             frames.push((end, Screen::PROJECTOR));
         }
 
         for (at, screen) in frames {
             player.seek(at);
-            let name = format!("{}.{number}-{}", lesson.slug, screen.name);
+            let name = format!("{}.{}-{}", lesson.slug, step.name, screen.name);
             snapshots.push(Snapshot { name, scene: of_step(&mut *player, step, screen) });
         }
     }

@@ -46,7 +46,7 @@ pub const QUESTION_KEY: &str = "explore";
 pub const FIND_KEY: &str = "find";
 
 /// The highest number that a lesson's step can have in a link.
-const MAX_STEP: usize = 99;
+pub const MAX_STEP: usize = 99;
 
 /// The contents of a link.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -66,7 +66,7 @@ pub struct Link {
     pub actions: Vec<(Micros, String)>,
     /// The id of the element that the user has selected to follow, such as `key-17`.
     pub follow: Option<String>,
-    /// The open lesson, and the number of its step, counted from 1.
+    /// The open lesson, and the name of its step, which is a number from 1.
     pub lesson: Option<(String, usize)>,
     /// The lesson step to which the button “Back to the lesson” returns.
     pub back: Option<(String, usize)>,
@@ -224,7 +224,8 @@ fn parse_lesson_step(value: &str) -> Result<(String, usize), &'static str> {
     Ok((lesson.to_string(), step))
 }
 
-fn parse_step_number(text: &str) -> Option<usize> {
+/// Reads the `4` of `lesson=logs.4`.
+pub fn parse_step_number(text: &str) -> Option<usize> {
     text.parse().ok().filter(|step| (1..=MAX_STEP).contains(step))
 }
 

@@ -1,5 +1,6 @@
 //! An exercise as its file has it, before any number is drawn.
 
+use explainer::StepName;
 use explainer::lesson::draft::LineError;
 
 /// An exercise that takes at most this many seconds needs no paper.
@@ -22,8 +23,8 @@ pub struct Exercise {
     pub topic: String,
     /// How long it takes somebody who has understood the lesson.
     pub seconds: u32,
-    /// A lesson's name and a step, counted from 0.
-    pub taught_in: Option<(String, usize)>,
+    /// The names of a lesson and of its step.
+    pub taught_in: Option<(String, StepName)>,
     /// The `remember::Takeaway::name` of what it practises; may be empty.
     pub remembers: String,
     /// The lines of the form `- Key: text`, in the order of the file.

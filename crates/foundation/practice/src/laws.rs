@@ -253,7 +253,7 @@ pub fn faults_of_topic(exercises: &[Exercise], entry: &Entry) -> Vec<String> {
         };
         let taught_in = exercise.taught_in.as_ref();
         let step = taught_in.and_then(|(slug, step)| {
-            outline.main.iter().find(|lesson| lesson.slug == slug)?.steps.get(*step)
+            outline.main.iter().find(|lesson| lesson.slug == slug)?.live_step(*step)
         });
         demand(step.is_some_and(|step| step.is_in_article()), &not_taught);
         demand(names.contains(&exercise.remembers.as_str()), &not_remembered);

@@ -3,6 +3,7 @@
 //! the explanation. An error is a line number and a message.
 
 use crate::exercise::{Exercise, Key, Origin, Template};
+use explainer::StepName;
 use explainer::lesson::draft::LineError;
 use explainer::lesson::lines::{Line, Lines, lines_of, mark_code};
 use explainer::lesson::{is_wrapped, quotation};
@@ -172,7 +173,7 @@ fn with_fixed_properties(mut exercise: Exercise) -> Result<Exercise, LineError> 
         let (link, _complaints) = link::parse(&format!("#/?lesson={}", line.code()));
         let (lesson, number) =
             link.lesson.ok_or(line.error("write a lesson and a step, such as `majority.2`"))?;
-        exercise.taught_in = Some((lesson, number - 1));
+        exercise.taught_in = Some((lesson, StepName(number)));
     }
     exercise.remembers = exercise.get(Key::Remember).map_or("", Template::code).into();
     Ok(exercise)

@@ -50,7 +50,7 @@ pub use story::{Story, TimedAction};
 pub use telling::begin_recast;
 pub use unit::Unit;
 
-use explainer::lesson::library;
+use explainer::lesson::{archive, library};
 use explainer::{Entry, Parts, Player};
 use link::Link;
 use std::sync::{Mutex, PoisonError};
@@ -72,9 +72,6 @@ pub struct Question {
     /// Whether the story can happen again and again, as a server can join. The chart then follows
     /// the earlier times as well, and is about the latest.
     pub is_repeatable: bool,
-    /// The name of the question that has replaced this one. Only links and figures still know this
-    /// one.
-    pub successor: Option<&'static str>,
     /// The keys of the picture's optional parts. `None`: the usual ones.
     pub parts: Option<Vec<&'static str>>,
     /// Whether the play bar is in sight.
@@ -105,8 +102,6 @@ pub struct Setting {
     pub workload: Option<Workload>,
     /// Shown under the chart.
     pub note: &'static str,
-    /// Only figures that authors have already made show the chart.
-    pub is_chart_retired: bool,
     /// The index of a metric, and what theory says about it. Without any, the setting has no chart.
     pub shapes: Vec<(usize, Shape)>,
     pub sentence: String,
@@ -158,26 +153,35 @@ pub struct Level {
     pub label: &'static str,
 }
 
-/// The questions that Explore offers.
+/// The questions that Explore offers, once the topic's lessons are loaded.
 pub fn of(entry: &Entry) -> &'static [Question] {
-    let all = with_retired(entry);
-    &all[..all.iter().take_while(|question| question.successor.is_none()).count()]
+    parsed(entry, library::questions(entry))
 }
 
-/// A topic's questions, once its lessons are loaded. The retired ones are last. The build refuses a
-/// file with a mistake.
-pub fn with_retired(entry: &Entry) -> &'static [Question] {
+/// The questions in the topic's archive, once that is loaded. Only figures still show their charts.
+pub fn archived(entry: &Entry) -> &'static [Question] {
+    parsed(entry, archive::questions(entry))
+}
+
+/// Parses each file only once. The build refuses a file with a mistake.
+fn parsed(entry: &Entry, text: Option<&'static str>) -> &'static [Question] {
     static KNOWN: Mutex<Vec<(&str, &[Question])>> = Mutex::new(Vec::new());
-    let slug = entry.meta.slug;
+    let Some(text) = text else { return &[] };
     let mut known = KNOWN.lock().unwrap_or_else(PoisonError::into_inner);
-    if let Some((_, questions)) = known.iter().find(|(topic, _)| *topic == slug) {
+    if let Some((_, questions)) = known.iter().find(|(file, _)| std::ptr::eq(*file, text)) {
         return questions;
     }
-    let Some(text) = library::questions(entry) else { return &[] };
     // A topic's questions live as long as the page.
-    let questions = parse(text, slug).unwrap_or_default().leak();
-    known.push((slug, questions));
+    let questions = parse(text, entry.meta.slug).unwrap_or_default().leak();
+    known.push((text, questions));
     questions
+}
+
+/// Each chart of these questions: its name, its question, and the setting that it varies.
+pub fn charts(questions: &[Question]) -> impl Iterator<Item = (String, &Question, &Setting)> {
+    questions.iter().flat_map(|question| {
+        question.charted_settings().map(move |it| (question.chart_name(it), question, it))
+    })
 }
 
 impl Question {
@@ -197,12 +201,8 @@ impl Question {
 }
 
 impl Setting {
-    pub fn has_chart(&self) -> bool {
-        !self.shapes.is_empty()
-    }
-
     pub fn is_charted(&self) -> bool {
-        self.has_chart() && !self.is_chart_retired
+        !self.shapes.is_empty()
     }
 
     /// How many seeds each point of the chart has.

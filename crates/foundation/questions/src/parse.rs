@@ -29,7 +29,6 @@ pub fn parse(text: Text, slug: Text) -> Result<Vec<Question>, LineError> {
             parser.read_line(line).map_err(|why| (number, why))?;
         }
     }
-    parser.questions.sort_by_key(|question| question.successor.is_some());
     Ok(parser.questions)
 }
 
@@ -164,7 +163,6 @@ impl Property {
                 question.followed_actions = list.split('`').skip(1).step_by(2).collect()
             }
             ("Repeatable", "yes") => question.is_repeatable = true,
-            ("Replaced by", name) => question.successor = Some(code_and_rest(name)?.0),
             ("Parts", "none") => question.parts = Some(Vec::new()),
             ("Parts", list) => {
                 question.parts =
@@ -240,7 +238,6 @@ impl Property {
                 workload.runs = runs.ok_or(format!("write a number from 1 to {MOST_RUNS}"))?;
             }
             ("Note", note) => setting.note = note,
-            ("Chart", "retired") => setting.is_chart_retired = true,
             _ => return Err(self.unknown()),
         }
         Ok(())

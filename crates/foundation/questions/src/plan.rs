@@ -50,7 +50,7 @@ impl Plan {
         scale: Scale,
         run: &dyn Player,
     ) -> Option<Plan> {
-        if !setting.has_chart() || !scale.has_effect(run) || run.data_missing_from_link().is_some()
+        if !setting.is_charted() || !scale.has_effect(run) || run.data_missing_from_link().is_some()
         {
             return None;
         }

@@ -39,7 +39,7 @@ fn single_moves(topic: &Registration, at: &LessonStep) -> Vec<Attempt> {
 }
 
 pub fn the_first_screen_has_three_sentences_and_one_thing_to_press(topic: &Registration) {
-    for at in steps(topic).filter(|at| at.lesson.is_in_short()) {
+    for at in steps(topic).filter(|at| at.is_live && at.lesson.is_in_short()) {
         let place = &at.place;
         let step = at.step;
         assert!(
@@ -47,7 +47,7 @@ pub fn the_first_screen_has_three_sentences_and_one_thing_to_press(topic: &Regis
             "{place}: this must be the last lesson"
         );
         assert!(
-            at.number == 1 && step.prompt().is_empty(),
+            at.lesson.steps.len() == 1 && step.prompt().is_empty(),
             "{place}: write one step, without question or task"
         );
         assert_eq!(step.controls.len(), 1, "{place}: controls");

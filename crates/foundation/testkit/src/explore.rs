@@ -3,7 +3,7 @@
 use crate::screen::assert_none;
 use crate::{files, tier};
 use explainer::Registration;
-use explainer::lesson::library;
+use explainer::lesson::{archive, library};
 use questions::review::Review;
 use questions::{Question, strip};
 use std::collections::BTreeSet;
@@ -20,8 +20,7 @@ fn questions_of(topic: &Registration) -> &'static [Question] {
 /// declared and agrees with the picture.
 pub fn no_control_of_a_question_teaches_the_opposite(topic: &Registration) {
     let entry = topic.entry;
-    let offered: Vec<&Question> =
-        questions_of(topic).iter().filter(|question| question.successor.is_none()).collect();
+    let offered = questions_of(topic);
     assert!(!offered.is_empty());
     if let Some(folder) = strip::folder_for(entry) {
         // `cargo xtask sheet --questions` wants pictures, and no checks.
@@ -42,27 +41,30 @@ pub fn no_control_of_a_question_teaches_the_opposite(topic: &Registration) {
 }
 
 pub fn every_released_question_and_chart_still_opens(topic: &Registration) {
-    let all = questions_of(topic);
-    let mut names = BTreeSet::new();
-    for question in all {
-        let charts = question.settings.iter().filter(|setting| setting.has_chart());
-        names.extend(
-            charts.map(|setting| question.chart_name(setting)).chain([question.name.into()]),
-        );
-        if let Some(successor) = question.successor {
-            let is_offered =
-                all.iter().any(|other| other.name == successor && other.successor.is_none());
-            assert!(
-                is_offered,
-                "“{}” is replaced by “{successor}”, which Explore does not offer",
-                question.name
-            );
-        }
+    let entry = topic.entry;
+    let live = questions_of(topic);
+    let archived = archive::questions(entry).unwrap_or_default();
+    let archived = questions::parse(archived, entry.meta.slug).expect("archive/questions.md");
+    let is_live = |name: &str| live.iter().any(|question| question.name == name);
+
+    let mut names: BTreeSet<String> = live.iter().map(|question| question.name.into()).collect();
+    for Question { name, .. } in &archived {
+        let successor = archive::successor_of_question(entry, name);
+        let opens = match &successor {
+            Some(successor) => is_live(successor) && !is_live(name),
+            None => is_live(name),
+        };
+        assert!(opens, "“{name}” must be live, or else have a live successor in successors.md");
+        names.insert(name.to_string());
+    }
+    for (name, ..) in questions::charts(live).chain(questions::charts(&archived)) {
+        assert!(names.insert(name.clone()), "an archived chart has the name “{name}”");
     }
     let released = files::read(topic, RELEASED);
     let gone = released.lines().filter(|name| !names.contains(*name));
     assert_none(
-        gone.map(|name| format!("“{name}” is gone; retire it as docs/questions.md says")).collect(),
+        gone.map(|name| format!("“{name}” is gone; archive it as docs/questions.md says"))
+            .collect(),
     );
 
     let list: String = names.iter().map(|name| format!("{name}\n")).collect();

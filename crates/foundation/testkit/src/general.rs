@@ -259,13 +259,13 @@ pub fn every_lesson_has_four_to_nine_steps_and_a_question(topic: &Registration) 
             continue;
         }
         let least = if lesson.is_introduction() { 2 } else { 4 };
-        let steps = lesson.reading_order();
+        let steps = lesson.steps;
         assert!(
-            lesson.steps.len() >= least && steps.len() <= 9,
+            lesson.steps_by_name().len() >= least && steps.len() <= 9,
             "{} must have {least} to 9 steps",
             lesson.file
         );
-        assert!(steps.iter().any(|(_, step)| step.ask.is_some()), "{} asks nothing", lesson.file);
+        assert!(steps.iter().any(|step| step.ask.is_some()), "{} asks nothing", lesson.file);
     }
     assert!(
         !entry.meta.sources.is_empty() && !entry.meta.simplified.is_empty(),
@@ -301,7 +301,7 @@ pub fn every_scene_stays_in_its_frame_and_no_label_on_another(topic: &Registrati
 pub fn a_frame_does_not_depend_on_earlier_frames(topic: &Registration) {
     let frame =
         |player: &mut dyn Player| svg(&player.scene(&View::sized(815.0, 560.0)), Theme::Light, "");
-    for LessonStep { place, number, step, .. } in tier::sample(steps(topic)) {
+    for LessonStep { place, step, .. } in tier::sample(steps(topic)) {
         let mut played = open(topic, step.state).0;
         let end = played.end();
         // Twentieths of the run: forwards, and then back twice.
@@ -310,7 +310,7 @@ pub fn a_frame_does_not_depend_on_earlier_frames(topic: &Registration) {
             let seen = frame(&mut *played);
             // A first picture is slow, so the steps of a lesson take turns with the moments that
             // they compare.
-            if (nth + number) % 3 != 0 {
+            if (nth + step.name.0) % 3 != 0 {
                 continue;
             }
             let mut fresh = open(topic, step.state).0;

@@ -40,7 +40,7 @@ fn snapshot_lines(snapshot: &Snapshot) -> String {
 fn is_kept_whole(topic: &Registration, snapshot: &Snapshot) -> bool {
     let lessons = (topic.entry.lessons)();
     lessons.first().into_iter().chain(Outline::of(lessons).chapters().last()).any(|lesson| {
-        let name = |screen| format!("{}.{}-{screen}", lesson.slug, lesson.steps.len());
+        let name = |screen| format!("{}.{}-{screen}", lesson.slug, lesson.highest_name());
         ["desk", "phone"].map(name).contains(&snapshot.name)
     })
 }

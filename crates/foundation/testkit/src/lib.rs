@@ -141,6 +141,7 @@ macro_rules! suite {
             overlay:
                 an_own_note_is_always_there_and_covers_no_text;
             released:
+                every_released_step_keeps_its_run_and_its_question,
                 released_links_open_and_show_the_same_values;
             bad_inputs:
                 every_bad_input_has_its_message;

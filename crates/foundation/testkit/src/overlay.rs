@@ -50,7 +50,7 @@ pub fn own_names_replace_ours_and_change_no_result(topic: &Registration) {
     let mut runs = vec![("explore".to_string(), first_link, first.end() / 2, first.first_parts())];
     let main_lesson = (topic.entry.lessons)().first().map(|lesson| lesson.slug);
     for at in steps(topic).filter(|at| Some(at.lesson.slug) == main_lesson) {
-        let place = format!("{}.{}", at.lesson.slug, at.number);
+        let place = at.name();
         runs.push((
             place,
             at.step.link(),

@@ -55,9 +55,8 @@ impl Failures {
         for nth in 0..=last {
             player.seek(start + (end - start) * nth / (MOMENTS - 1));
             let moment = if nth == 0 || nth == last { Moment::AtRest } else { Moment::InMotion };
-            let place = |screen: Screen| {
-                format!("{}.{}-{} at {nth}/{}", at.lesson.slug, at.number, screen.name, MOMENTS - 1)
-            };
+            let place =
+                |screen: Screen| format!("{}-{} at {nth}/{}", at.name(), screen.name, MOMENTS - 1);
             for screen in [desk, Screen::PHONE, Screen::POST, Screen::PROJECTOR] {
                 let scene = snapshots::of_step(&mut *player, at.step, screen);
                 self.check_labels(&scene, moment, &place(screen));

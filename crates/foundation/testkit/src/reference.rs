@@ -38,7 +38,9 @@ fn reference(topic: &Registration) -> String {
     text += &format!("{}`.\n", files::update_command(topic, "reference"));
     let lessons = (topic.entry.lessons)().iter().map(|lesson| {
         let title = format!("[{}](lessons/{})", lesson.title, lesson.file);
-        vec![code(&format!("lesson={}.1", lesson.slug)), title, lesson.steps.len().to_string()]
+        let link = code(&format!("lesson={}.{}", lesson.slug, lesson.first_step()));
+        let names: Vec<_> = lesson.steps.iter().map(|step| step.name.to_string()).collect();
+        vec![link, title, names.join(", ")]
     });
     text += &table("Lessons", &["link", "lesson", "steps"], lessons);
     let (mut first, _) = open(topic, "");

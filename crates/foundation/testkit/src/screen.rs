@@ -262,7 +262,8 @@ pub fn every_question_has_its_readout(topic: &Registration) {
 pub fn every_lesson_begins_with_little_to_see(topic: &Registration) {
     const MOST: usize = 24;
     let mut wrong = Vec::new();
-    for at in steps(topic).filter(|at| at.number == 1 && !at.lesson.is_in_short()) {
+    let first_steps = steps(topic).filter(|at| at.step.name == at.lesson.first_step());
+    for at in first_steps.filter(|at| !at.lesson.is_in_short()) {
         let mut player = at.begun();
         let scene = snapshots::of_step(&mut *player, at.step, Screen::DESK);
         let labels = scene.shapes().filter(|shape| matches!(shape, Shape::Text { .. })).count();

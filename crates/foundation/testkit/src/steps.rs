@@ -1,6 +1,7 @@
 //! What the invariants share: the steps of a topic's lessons, and the rules for a legible picture.
 
 use draw::scene::{Scene, Shape};
+use explainer::lesson::archive;
 use explainer::{Entry, Lesson, Parts, Player, Registration, Step, View, handout};
 use link::Complaint;
 
@@ -15,14 +16,18 @@ pub fn open(topic: &Registration, query: &str) -> (Box<dyn Player>, Vec<Complain
 pub struct LessonStep {
     entry: &'static Entry,
     pub lesson: &'static Lesson,
-    /// Counted from 1.
-    pub number: usize,
     pub step: &'static Step,
+    /// `false` for a step in the archive.
+    pub is_live: bool,
     /// The file and line of the step's title.
     pub place: String,
 }
 
 impl LessonStep {
+    /// What links call the step, such as `logs.4`.
+    pub fn name(&self) -> String {
+        format!("{}.{}", self.lesson.slug, self.step.name)
+    }
     /// The run as it is when the step begins.
     pub fn begun(&self) -> Box<dyn Player> {
         handout::opened(self.entry, self.step)
@@ -37,13 +42,17 @@ impl LessonStep {
     }
 }
 
-/// Every step of every lesson.
+/// Every step of every lesson, by name. The archived ones are included, because links open them.
 pub fn steps(topic: &Registration) -> impl Iterator<Item = LessonStep> {
     let entry = topic.entry;
-    (entry.lessons)().iter().flat_map(move |lesson| {
-        (1..).zip(lesson.steps).map(move |(number, step)| {
-            let place = format!("topics/{}/lessons/{}:{}", entry.meta.slug, lesson.file, step.line);
-            LessonStep { entry, lesson, number, step, place }
+    archive::with_live_lessons(entry).into_iter().flat_map(move |lesson| {
+        let is_lesson_live = (entry.lessons)().iter().any(|live| live.slug == lesson.slug);
+        lesson.steps_by_name().into_iter().map(move |step| {
+            let is_live = is_lesson_live && lesson.live_step(step.name).is_some();
+            let folder = if is_live { "lessons" } else { archive::FOLDER };
+            let place =
+                format!("topics/{}/{folder}/{}:{}", entry.meta.slug, lesson.file, step.line);
+            LessonStep { entry, lesson, step, is_live, place }
         })
     })
 }

@@ -105,9 +105,9 @@ impl Figure {
     /// Whether the reader has met or skipped every task in this figure's chapter.
     fn are_tasks_done(self) -> bool {
         let lesson = self.spot.place().lesson;
-        let mut tasks = lesson.article_steps().into_iter().filter(|(_, step)| step.task.is_some());
-        tasks.all(|(index, _)| {
-            let spot = Spot::InChapter(Place { lesson, step: index });
+        let mut tasks = lesson.article_steps().into_iter().filter(|step| step.task.is_some());
+        tasks.all(|step| {
+            let spot = Spot::InChapter(Place { lesson, step: step.name });
             Figure { spot, ..self }.memory().is_solved
         })
     }

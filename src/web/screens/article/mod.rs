@@ -18,7 +18,7 @@ use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use crate::web::dom::written::{self, Written};
 use crate::web::dom::{browser, frame};
-use crate::web::loading::topics::Card;
+use crate::web::loading::topics::{self, Card};
 use crate::web::loading::{Lazy, LoadingPart, Missing};
 use crate::web::state::progress::note_step;
 use crate::web::state::{Dialog, Place, reload, use_page};
@@ -27,8 +27,8 @@ use crate::web::tools::dialogs::Dialogs;
 use crate::web::widgets::courses::ReadersCourse;
 use crate::web::widgets::{terms, top_bar};
 use chapter::Chapter;
-use explainer::lesson::Outline;
-use explainer::{Entry, Lesson};
+use explainer::lesson::archive;
+use explainer::{Entry, Lesson, StepName};
 use figure::{Article, Figure, Spot, WithRun};
 use leptos::ev;
 use leptos::prelude::*;
@@ -71,9 +71,12 @@ fn article_module() -> Result<Open, SplitLoaderError> {
 async fn open(entry: &'static Entry) -> Result<Build, Missing> {
     let slug = entry.meta.slug;
     let fragment = browser::fragment();
-    let named_place = fragment.rsplit('/').next().and_then(|name| place_named(entry, name));
-    let name = match named_place {
-        Some(place) if place.step > 0 && place.get().is_some_and(|step| !step.is_in_article()) => {
+    let reference = fragment.rsplit('/').next().and_then(split_reference);
+    if needs_archive(entry, reference) {
+        topics::find(slug).ok_or(Missing)?.load_archive().await.ok_or(Missing)?;
+    }
+    let name = match reference.and_then(|reference| place_of(entry, reference)) {
+        Some(place) if is_left_out(place) => {
             return Ok(Box::new(move || {
                 browser::redirect_to(&link::write(&place.lesson.link(place.step)));
                 ().into_any()
@@ -88,12 +91,30 @@ async fn open(entry: &'static Entry) -> Result<Build, Missing> {
     Ok(Box::new(move || view! { <LiveArticle entry page /> }.into_any()))
 }
 
-/// Parses a name such as `elect.2`, the second step of the lesson `elect`. Anything but a number
-/// after the dot means the first step.
-fn place_named(entry: &Entry, name: &str) -> Option<Place> {
-    let (slug, number) = name.split_once('.')?;
-    let lesson = (entry.lessons)().iter().find(|lesson| lesson.slug == slug)?;
-    Some(Place { lesson, step: number.parse::<usize>().unwrap_or(1).saturating_sub(1) })
+/// Splits a reference such as `elect.2`. Anything but a number after the dot means the chapter.
+fn split_reference(reference: &str) -> Option<(&str, StepName)> {
+    let (lesson, step) = reference.split_once('.').filter(|(lesson, _)| !lesson.is_empty())?;
+    Some((lesson, StepName::read(step).unwrap_or(StepName::DEFAULT)))
+}
+
+fn place_of(entry: &Entry, (lesson, step): (&str, StepName)) -> Option<Place> {
+    Some(Place { lesson: archive::lesson_named(entry, lesson)?, step })
+}
+
+/// Whether a step has only a screen of its own. The address of step 1 is that of its chapter.
+fn is_left_out(place: Place) -> bool {
+    place.step != StepName::DEFAULT && place.get().is_some_and(|step| !step.is_in_article())
+}
+
+/// Whether the URL's file or the `reference` in its fragment names something that is not live.
+fn needs_archive(entry: &Entry, reference: Option<(&str, StepName)>) -> bool {
+    let misses_chapter = |lesson: &str| archive::lesson_named(entry, lesson).is_none();
+    let misses_step = |(lesson, step): (&str, StepName)| match step {
+        StepName::DEFAULT => misses_chapter(lesson),
+        _ => archive::is_needed_for_step(entry, lesson, step),
+    };
+    let page = browser::own_page().unwrap_or_default();
+    address::chapter_of(&page).is_some_and(misses_chapter) || reference.is_some_and(misses_step)
 }
 
 /// Attaches behaviour to the prerendered page. The view that it returns has only the parts that are
@@ -112,8 +133,9 @@ fn LiveArticle(entry: &'static Entry, page: Written) -> impl IntoView {
         reading: State::new(None),
         last_read: State::new(None),
     };
-    let chapters: Vec<_> = Outline::of((entry.lessons)())
-        .chapters()
+    let chapters: Vec<_> = archive::with_live_lessons(entry)
+        .into_iter()
+        .filter(|lesson| !lesson.is_in_short())
         .map(|lesson| Chapter::bind(&root, lesson))
         .collect();
     bind_passages(article, find_passages(entry, &root, &chapters));
@@ -146,7 +168,8 @@ struct Passage {
 fn find_passages(entry: &Entry, root: &Bound, chapters: &[Chapter]) -> Vec<Passage> {
     let mut passages = Vec::new();
     if let Some(section) = root.try_find(handle::OPENS_WITH)
-        && let Some(place) = place_named(entry, &section.data(handle::OPENS_WITH))
+        && let Some(place) =
+            split_reference(&section.data(handle::OPENS_WITH)).and_then(|it| place_of(entry, it))
     {
         passages.push(Passage { spot: Spot::FirstScreen(place), section, chapter: None });
     }
@@ -154,8 +177,8 @@ fn find_passages(entry: &Entry, root: &Bound, chapters: &[Chapter]) -> Vec<Passa
     for &chapter in chapters {
         let Some(chapter_section) = chapter.section(root) else { continue };
         let sections = chapter_section.find_all(handle::PASSAGE);
-        for ((step, _), section) in chapter.lesson.article_steps().into_iter().zip(sections) {
-            let spot = Spot::InChapter(Place { lesson: chapter.lesson, step });
+        for (step, section) in chapter.lesson.article_steps().into_iter().zip(sections) {
+            let spot = Spot::InChapter(Place { lesson: chapter.lesson, step: step.name });
             passages.push(Passage { spot, section, chapter: Some(chapter) });
         }
     }
@@ -225,9 +248,7 @@ fn bind_menu(root: &Bound, article: Article, share: impl Fn() + Copy + 'static) 
         button.on(ev::click, move |_| share());
     }
     let first_chapter = root.try_find(handle::CHAPTER).map(|section| section.data(handle::CHAPTER));
-    let first_lesson = (article.entry.lessons)()
-        .iter()
-        .find(|lesson| Some(lesson.slug) == first_chapter.as_deref());
+    let first_lesson = first_chapter.and_then(|slug| archive::lesson_named(article.entry, &slug));
     let steps = |lesson: &Lesson| {
         let href = link::write(&lesson.link(lesson.first_step()));
         view! { <a href=href>"Step by step"</a> }

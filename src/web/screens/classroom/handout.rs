@@ -29,12 +29,12 @@ struct ComputedStep {
 }
 
 fn compute_steps(page: PageContext, lesson: &'static Lesson) -> Vec<ComputedStep> {
-    let compute = |((_, step), number)| {
+    let compute = |(step, number)| {
         let entry = page.with_untracked(|state| state.entry_of(step))?;
         let sheet = Rc::new(handout::sheet(entry, number, step, ROOM));
         Some(ComputedStep { entry, lesson, step, sheet })
     };
-    lesson.reading_order().into_iter().zip(1..).filter_map(compute).collect()
+    lesson.steps.iter().zip(1..).filter_map(compute).collect()
 }
 
 /// Covers the lesson in the URL, or all lessons if the URL names none.

@@ -264,7 +264,9 @@ impl Presenter {
                 remote.update(|slideshow, state| {
                     let order = state.step_order(slideshow.position.place);
                     let step = if command == Command::First { order.first() } else { order.last() };
-                    slideshow.jump(state, step.copied().unwrap_or(0));
+                    if let Some(step) = step {
+                        slideshow.jump(state, *step);
+                    }
                 });
             }
             Command::WhatIf if remote.has_run() => remote.toggle(Panel::WhatIf),
@@ -334,7 +336,7 @@ impl Presenter {
         let message = object(&[
             ("movingParts", 1.into()),
             ("lesson", place.lesson.slug.into()),
-            ("step", JsValue::from_f64(place.step as f64)),
+            ("step", JsValue::from_f64(place.step.0 as f64)),
             ("slide", JsValue::from_f64(slide as f64)),
             ("onward", label.into()),
             ("blank", (self.overlay.get() == Some(Overlay::Blank)).into()),

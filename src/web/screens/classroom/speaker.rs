@@ -18,7 +18,7 @@ use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use crate::web::state::{PageContext, Place, use_page};
 use crate::web::widgets::notes::Notes;
-use explainer::{Step, handout};
+use explainer::{Step, StepName, handout};
 use gloo_timers::callback::Interval;
 use leptos::ev;
 use leptos::prelude::*;
@@ -164,7 +164,7 @@ fn receive(page: PageContext, report: Report, data: &JsValue) {
     let number = |name: &str| field(data, name).as_f64().filter(|n| *n >= 0.0).map(|n| n as usize);
     let lesson =
         page.with_untracked(|state| state.lesson_named(&field(data, "lesson").as_string()?));
-    let (Some(lesson), Some(step)) = (lesson, number("step")) else { return };
+    let (Some(lesson), Some(step)) = (lesson, number("step").map(StepName)) else { return };
     report.arrived_at.set(Some(browser::now_ms()));
     report.next_label.set(field(data, "onward").as_string().unwrap_or_default());
     report.is_blank.set(field(data, "blank").as_bool() == Some(true));

@@ -10,8 +10,10 @@ use crate::web::dom::frame::shows;
 use crate::web::dom::host::{self, send_event};
 use crate::web::dom::hosting;
 use crate::web::loading::topics;
-use crate::web::state::{PageContext, Place};
+use crate::web::state::{PageContext, PageState, Place};
 use crate::web::tools::export;
+use explainer::StepName;
+use explainer::lesson::archive;
 use explainer::player::HistoryDirection;
 use gloo_timers::callback::Timeout;
 use leptos::task::spawn_local;
@@ -44,7 +46,7 @@ impl Inbox {
         let is_loading = !self.held_back.borrow().is_empty();
         let names_step = field(&message, "call").as_string().as_deref() == Some("step")
             && field(&message, "to").as_f64().is_some();
-        let lacks_lessons = names_step && page.with_untracked(|state| state.lessons()).is_empty();
+        let lacks_lessons = names_step && page.with_untracked(lacks_steps);
         if !is_loading && !lacks_lessons {
             return handle_message(&self.queue, &self.host, &message);
         }
@@ -54,9 +56,7 @@ impl Inbox {
         }
         let inbox = self.clone();
         spawn_local(async move {
-            if let Some(card) = topics::find(page.topic())
-                && card.load_with_lessons().await.is_none()
-            {
+            if load_steps(page.topic()).await.is_none() {
                 let why = hosting::recover().await;
                 page.update(|state| state.messages.say("The lesson", why));
             }
@@ -65,6 +65,21 @@ impl Inbox {
             }
         });
     }
+}
+
+/// Whether `step(3)` would enter the default lesson, and not all of its steps are loaded.
+fn lacks_steps(state: &PageState) -> bool {
+    state.lessons().is_empty()
+        || (state.lesson.place.is_none() && archive::is_needed_for_lesson(state.entry, ""))
+}
+
+/// Loads all steps of a topic's default lesson. `None` if a file is missing.
+async fn load_steps(topic: &str) -> Option<()> {
+    let card = topics::find(topic)?;
+    if archive::is_needed_for_lesson(card.load_with_lessons().await?, "") {
+        card.load_archive().await?;
+    }
+    Some(())
 }
 
 /// Handles a message from the host. Messages of an unknown form are ignored.
@@ -88,7 +103,7 @@ fn handle_message(queue: &Rc<RequestQueue>, host: &Window, data: &JsValue) {
         }
         "step" => match (to.as_f64(), to.as_string().as_deref()) {
             (Some(number), _) if (1.0..=99.0).contains(&number) => {
-                queue.push(Request::Step(number as usize - 1))
+                queue.push(Request::Step(StepName(number as usize)))
             }
             (_, Some("next")) => queue.push(Request::Turn(HistoryDirection::Forward)),
             (_, Some("back")) => queue.push(Request::Turn(HistoryDirection::Back)),
@@ -114,8 +129,8 @@ const APPLY_MS: f64 = 16.0;
 
 enum Request {
     Seek(Micros),
-    /// Go to a step of the lesson, counted from 0.
-    Step(usize),
+    /// Go to a step of the lesson.
+    Step(StepName),
     /// Go to the next or previous step of the lesson. Outside of lessons, go to the next or
     /// previous event.
     Turn(HistoryDirection),
@@ -125,7 +140,7 @@ enum Request {
 /// seek to.
 #[derive(Default)]
 struct PendingRequest {
-    step: Option<usize>,
+    step: Option<StepName>,
     at: Option<Micros>,
     timer: Option<Timeout>,
 }
@@ -193,23 +208,21 @@ impl PendingRequest {
                 }));
             }
             (Request::Step(step), _) => self.go_to_step(page, current_step, step),
-            (Request::Turn(HistoryDirection::Forward), Some(step)) => {
-                self.go_to_step(page, current_step, step + 1);
+            (Request::Turn(HistoryDirection::Forward), Some(StepName(number))) => {
+                self.go_to_step(page, current_step, StepName(number + 1));
             }
-            (Request::Turn(HistoryDirection::Back), Some(step)) => {
-                if let Some(previous) = step.checked_sub(1) {
-                    self.go_to_step(page, current_step, previous);
-                }
+            (Request::Turn(HistoryDirection::Back), Some(StepName(number))) => {
+                self.go_to_step(page, current_step, StepName(number.saturating_sub(1)));
             }
         }
     }
 
-    /// Ignores a step that the lesson does not have, or that is the current one.
-    fn go_to_step(&mut self, page: PageContext, current: Option<usize>, step: usize) {
-        let (first, last) = page
-            .with_untracked(|state| state.lesson_here().map(|lesson| state.step_range(lesson)))
-            .unwrap_or((0, 0));
-        if (first..=last).contains(&step) && current != Some(step) {
+    /// Ignores a step that the figure does not show, or that is the current one.
+    fn go_to_step(&mut self, page: PageContext, current: Option<StepName>, step: StepName) {
+        let is_shown = page.with_untracked(|state| {
+            state.lesson_here().is_some_and(|lesson| state.steps_in_range(lesson).contains(&step))
+        });
+        if is_shown && current != Some(step) {
             self.step = Some(step);
             // An earlier request to seek was meant for the previous step.
             self.at = None;

@@ -49,7 +49,7 @@ fn broken_checks(page: PageContext) -> Vec<BrokenCheck> {
 #[derive(Clone, Copy, PartialEq)]
 struct LessonStep {
     lesson_slug: &'static str,
-    /// Counted from 1.
+    /// The step's name.
     number: usize,
     step_count: usize,
 }
@@ -59,8 +59,8 @@ fn current_step(page: PageContext) -> Option<LessonStep> {
     let place = page.place()?;
     Some(LessonStep {
         lesson_slug: place.lesson.slug,
-        number: place.step + 1,
-        step_count: place.lesson.steps.len(),
+        number: place.step.0,
+        step_count: place.lesson.highest_name().0,
     })
 }
 

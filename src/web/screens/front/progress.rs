@@ -28,7 +28,7 @@ struct Suggestion {
 impl Suggestion {
     fn unfinished_lesson(progress: &Progress) -> Option<Suggestion> {
         let visit = progress.unfinished()?;
-        let label = format!("Continue: {}, step {}", link::shorten(&visit.title), visit.step + 1);
+        let label = format!("Continue: {}, step {}", link::shorten(&visit.title), visit.step);
         Some(Suggestion { href: lesson_href(&visit.lesson, visit.step), label })
     }
 

@@ -15,6 +15,7 @@ use crate::markup::{Words, tag};
 use crate::web::dom::markup::markup;
 use crate::web::state::progress::now;
 use crate::web::widgets::courses::{LessonThumbnail, lesson_href};
+use explainer::StepName;
 use leptos::prelude::*;
 use practice::url::PRACTICE;
 
@@ -79,7 +80,7 @@ fn GroupRow<'a>(group: &'a Group<'a>, progress: &'a Progress) -> impl IntoView +
     view! {
         <section class="revise-group">
             <LessonThumbnail lesson=group.first_lesson.clone() />
-            <h2><a href=lesson_href(&group.first_lesson, 0)>{group.title.clone()}</a></h2>
+            <h2><a href=lesson_href(&group.first_lesson, StepName::DEFAULT)>{group.title.clone()}</a></h2>
             <ul class="bare">{group.lines.iter().map(line).collect_view()}</ul>
             <div class="revise-meter">
                 <Meter group progress />
@@ -146,7 +147,7 @@ fn NextStep<'a>(
             view! { <p>"Comes back " {waiting_time(*next)}</p> }.into_any()
         }
         None if !is_opened => {
-            let href = lesson_href(&group.first_lesson, 0);
+            let href = lesson_href(&group.first_lesson, StepName::DEFAULT);
             view! { <p><a href=href>"Read it first"</a> " · " {practise(not_asked)}</p> }.into_any()
         }
         _ => view! { <p>{format!("{} new · ", not_asked.len())} {practise(not_asked)}</p> }

@@ -84,7 +84,10 @@ async fn faults_of_step(step: &DraftStep, known_run: Option<Rc<StepRun>>) -> Opt
     if !step.has_run() {
         return Some(Vec::new());
     }
-    let entry = use_desk().load_topic(&step.topic).await?;
+    if topics::find(&step.topic).is_none() {
+        return Some(step.resolved(&[]).err().into_iter().collect());
+    }
+    let entry = use_desk().load_for(step).await?;
     let step = match step.resolved(&[entry]) {
         Ok(step) if step.kind == StepKind::BuiltIn => return Some(Vec::new()),
         Ok(step) => step,
@@ -137,7 +140,7 @@ impl Checker {
         self.pause(0, round).await?;
         let selected_index = self.desk.with_untracked(|writing| writing.selected);
         if let Some(selected) = steps.get(selected_index) {
-            self.desk.load_topic(&selected.topic).await;
+            self.desk.load_for(selected).await;
         }
 
         // The form waits for the selected step's run, so that comes first.

@@ -122,13 +122,9 @@ fn run_as_slide(page: PageContext) -> Option<DraftStep> {
 /// A slide that refers to a step of a built-in lesson, or a copy of a step that a user has written.
 fn step_as_slide(Place { lesson, step }: Place) -> Option<DraftStep> {
     if lesson.own.is_none() {
-        return DraftStep::referring_to(lesson, step);
+        return Some(DraftStep::referring_to(lesson, lesson.step(step)?));
     }
-    let mut step = authoring::draft_of(lesson).steps.into_iter().nth(step)?;
-    // These fields describe the step's position in the lesson that it is copied from.
-    step.metadata.follows = None;
-    step.metadata.is_retired = false;
-    Some(step)
+    authoring::draft_of(lesson).steps.into_iter().nth(lesson.position_of(step))
 }
 
 /// Adds slides at the end, and stays on the page.

@@ -4,7 +4,7 @@
 //! Markdown text, its parsed draft and its undo history. Every change is saved in the store of the
 //! user's work at once, and changes by other tabs are taken in.
 
-use crate::learning::writing::Writing;
+use crate::learning::writing::{Writing, needs_archive};
 use crate::web::dom::owned::effect;
 use crate::web::dom::signal::{State, Trigger};
 use crate::web::dom::visit::use_visit;
@@ -80,6 +80,19 @@ impl Desk {
         let is_new = self.lecture.write_value().writing.learn(entry);
         if is_new && self.with_untracked(Writing::step) != step_before {
             self.rebuild_form();
+        }
+        Some(entry)
+    }
+
+    /// Loads all that a slide takes from its topic.
+    pub async fn load_for(self, step: &DraftStep) -> Option<&'static Entry> {
+        let entry = self.load_topic(&step.topic).await?;
+        if needs_archive(step, entry) {
+            let step_before = self.with_untracked(Writing::step);
+            topics::find(&step.topic)?.load_archive().await?;
+            if self.with_untracked(Writing::step) != step_before {
+                self.rebuild_form();
+            }
         }
         Some(entry)
     }

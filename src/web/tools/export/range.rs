@@ -27,7 +27,7 @@ pub fn spans(state: &PageState, typed_range: &[String; 2]) -> Vec<(String, Resul
     if let Some((Place { lesson, .. }, step)) = state.lesson.place.zip(state.lesson.step()) {
         spans.push(("This step".to_string(), Span::Step(step)));
         spans.push((
-            format!("The whole lesson, {} steps", lesson.reading_order().len()),
+            format!("The whole lesson, {} steps", lesson.steps.len()),
             Span::Lesson(lesson),
         ));
     }

@@ -6,7 +6,8 @@ mod dragging;
 mod panel;
 mod rows;
 
-use crate::web::loading::Lazy;
+use crate::web::loading::{Lazy, LoadingPart, Missing, topics};
+use crate::web::state::use_page;
 use leptos::prelude::*;
 use questions::{Question, Scale, Setting};
 use wasm_split_helpers::{SplitLoaderError, wasm_split};
@@ -26,8 +27,22 @@ fn question_chart_module() -> Result<Build<Memo<Option<Charted>>>, SplitLoaderEr
     Ok(|charted| view! { <panel::Panel charted /> }.into_any())
 }
 
+/// Builds a chart from its name and the names of its results.
+type BuildNamed = Build<(String, Vec<String>)>;
+/// Loads what the chart with this name needs, in the topic with this slug.
+type LoadNamed = fn(&'static str, String) -> LoadingPart<BuildNamed, Missing>;
+
 #[wasm_split(question_chart, fallible)]
-fn figure_chart_module() -> Result<Build<(String, Vec<String>)>, SplitLoaderError> {
+fn figure_chart_module() -> Result<LoadNamed, SplitLoaderError> {
+    Ok(|topic, name| Box::pin(load_named(topic, name)))
+}
+
+async fn load_named(topic: &str, name: String) -> Result<BuildNamed, Missing> {
+    let card = topics::find(topic).ok_or(Missing)?;
+    let entry = card.load_with_lessons().await.ok_or(Missing)?;
+    if questions::charts(questions::of(entry)).all(|(chart, ..)| chart != name) {
+        card.load_archive().await.ok_or(Missing)?;
+    }
     Ok(|(name, results)| view! { <panel::NamedPanel name results /> }.into_any())
 }
 
@@ -44,9 +59,15 @@ pub fn QuestionChart(charted: Memo<Option<Charted>>, least_height_px: usize) -> 
 #[component]
 pub fn FigureChart(name: String, results: Vec<String>) -> impl IntoView {
     let has_one_result = results.len() == 1;
+    let topic = use_page().topic();
+    let chart = name.clone();
+    let load = move || {
+        let chart = chart.clone();
+        async move { figure_chart_module().await.map_err(|_| Missing)?(topic, chart).await }
+    };
     view! {
         <div class="question-chart" data-one-result=has_one_result>
-            <Lazy load=figure_chart_module let:build>{build((name.clone(), results.clone()))}</Lazy>
+            <Lazy load let:build>{build((name.clone(), results.clone()))}</Lazy>
         </div>
     }
 }

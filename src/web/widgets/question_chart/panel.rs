@@ -25,22 +25,16 @@ const LEFT_CHART: &str =
 #[component]
 pub fn NamedPanel(name: String, mut results: Vec<String>) -> impl IntoView {
     let page = use_page();
-    let mut charts = Vec::new();
-    for question in questions::with_retired(page.entry()?) {
-        for setting in question.settings.iter().filter(|setting| setting.has_chart()) {
-            charts.push((question, setting));
-        }
-    }
-    let names: Vec<_> =
-        charts.iter().map(|(question, setting)| question.chart_name(setting)).collect();
-
-    let Some(index) = names.iter().position(|chart_name| *chart_name == name) else {
+    let entry = page.entry()?;
+    let live_charts = || questions::charts(questions::of(entry));
+    let mut charts = live_charts().chain(questions::charts(questions::archived(entry)));
+    let Some((_, question, setting)) = charts.find(|(chart, ..)| *chart == name) else {
+        let names: Vec<String> = live_charts().map(|(chart, ..)| chart).collect();
         let part = format!("{CHART_KEY}={}", link::shorten(&name));
         let why = format!("this topic’s charts are: {}", names.join(", "));
         page.update(|state| state.messages.say(&part, &why));
         return None;
     };
-    let (question, setting) = charts[index];
 
     let known: Vec<&str> =
         setting.metrics().into_iter().map(|index| question.metrics[index].name).collect();

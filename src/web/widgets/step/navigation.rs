@@ -112,7 +112,7 @@ fn LessonLine(lesson: &'static Lesson) -> impl IntoView {
                 on:click=open
             >
                 <span>{lesson.title}</span>
-                <span class="soft">{format!("{} steps", lesson.reading_order().len())}</span>
+                <span class="soft">{format!("{} steps", lesson.steps.len())}</span>
             </button>
         </li>
     }

@@ -199,7 +199,7 @@ fn a_handout_has_all_steps_and_answers(page: &mut Page) -> Result<()> {
         let lesson = &(entry.lessons)()[0];
         page.goto(&format!("{}?handout#/{slug}?lesson={}.1", page.url(), lesson.slug))?;
         page.wait_for("section.paper-step")?;
-        equal("steps", page.count("section.paper-step")?, lesson.reading_order().len() as u64)?;
+        equal("steps", page.count("section.paper-step")?, lesson.steps.len() as u64)?;
         let asked =
             lesson.steps.iter().filter(|step| step.ask.is_some() || step.task.is_some()).count();
         equal("answers", page.count(".paper-answers li")?, asked as u64)?;

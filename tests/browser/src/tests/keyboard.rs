@@ -43,7 +43,7 @@ fn a_lesson_from_start_to_end(page: &mut Page) -> Result<()> {
             tab_to(page, &element(".steps .next"))?;
             page.key("Enter")?;
         }
-        for (number, (_, step)) in (1..).zip(lesson.reading_order()) {
+        for (number, step) in (1..).zip(lesson.steps) {
             page.wait_step(number)?;
             // The step's heading has the focus, so that a screen reader goes on from there.
             page.wait_until(&format!(

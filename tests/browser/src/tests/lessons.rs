@@ -2,6 +2,8 @@
 //! in between.
 
 use anyhow::{Context, Result, ensure};
+use moving_parts::explainers::lesson::own;
+use moving_parts::link;
 use serde_json::json;
 
 use super::sample_explainers;
@@ -17,7 +19,8 @@ crate::tests::tests![
     after_a_click_space_plays,
     the_latency_explainer_compares_requests,
     an_empty_last_line_has_help,
-    a_retired_step_is_counted_only_while_it_is_open,
+    the_archive_is_fetched_only_for_a_step_that_it_has,
+    a_lecture_opens_with_an_archived_step_and_a_missing_one,
 ];
 
 const ASKED: &str = "#/quorum?lesson=majority.4";
@@ -41,25 +44,34 @@ fn an_answer_plays_the_step_to_its_end(page: &mut Page) -> Result<()> {
     page.assert_clean()
 }
 
-fn a_retired_step_is_counted_only_while_it_is_open(page: &mut Page) -> Result<()> {
-    let mut lessons = moving_parts::explainers::REGISTRY.iter().flat_map(|entry| (entry.lessons)());
-    let found = lessons.find_map(|lesson| {
-        Some((lesson, lesson.steps.iter().position(|step| step.metadata.is_retired)?))
-    });
-    let (lesson, retired) = found.context("no step is retired")?;
-    let offered = lesson.steps.iter().filter(|step| !step.metadata.is_retired).count();
-    for (index, count) in [(retired, offered + 1), (lesson.first_step(), offered)] {
-        page.open(&format!(
-            "#/{}?lesson={}.{}",
-            lesson.steps[index].topic,
-            lesson.slug,
-            index + 1
-        ))?;
-        page.wait_for(&format!(
-            ".dots[aria-label^='Step {} of {count}']",
-            lesson.position_of(index) + 1
-        ))?;
-    }
+fn the_archive_is_fetched_only_for_a_step_that_it_has(page: &mut Page) -> Result<()> {
+    const HAS_FETCHED: &str =
+        "performance.getEntriesByType('resource').some((it) => it.name.includes('--archive'))";
+    let entry = moving_parts::explainers::find("kafka").context("no topic")?;
+    let lesson = (entry.lessons)().iter().find(|it| it.steps_by_name().len() > it.steps.len());
+    let lesson = lesson.context("no step is archived")?;
+    let mut steps = lesson.steps_by_name().into_iter();
+    let archived = steps.find(|step| lesson.live_step(step.name).is_none()).context("no step")?;
+
+    page.open(&link::write(&lesson.link(lesson.first_step())))?;
+    page.wait_for(&format!(".dots[aria-label='Step 1 of {}']", lesson.steps.len()))?;
+    ensure!(page.eval(HAS_FETCHED)? == json!(false), "a live step has fetched the archive");
+
+    page.follow(&link::write(&lesson.link(archived.name)))?;
+    page.wait_text(".lesson h1", archived.title)?;
+    page.wait_for(&format!(".dots[aria-label$=' of {}']", lesson.steps.len() + 1))?;
+    ensure!(page.eval(HAS_FETCHED)? == json!(true), "the step has not come from the archive");
+    page.assert_clean()
+}
+
+fn a_lecture_opens_with_an_archived_step_and_a_missing_one(page: &mut Page) -> Result<()> {
+    let lecture = "# Mine\n\n- Format: 2\n\n\
+                   ## Old\n\n- Built-in step: `#/kafka?lesson=idle.1`\n\n\
+                   ## Lost\n\n- Built-in step: `#/new?lesson=a.1`\n";
+    page.open(&link::write(&own::link(lecture, 0)))?;
+    page.wait_text(".lesson", "consumer")?;
+    page.follow(&link::write(&own::link(lecture, 1)))?;
+    page.wait_text(".lesson", "there is no built-in step “#/new?lesson=a.1”")?;
     page.assert_clean()
 }
 
@@ -108,9 +120,9 @@ fn buttons_stay_in_their_places(page: &mut Page) -> Result<()> {
             page.open(&format!("#/{}?lesson={}.1", entry.meta.slug, lesson.slug))?;
             // A phone's scroll bar takes no room.
             page.run("document.documentElement.style.scrollbarWidth = 'none'", &[])?;
-            for step in 1..=lesson.steps.len() {
+            for (step, position) in lesson.steps.iter().map(|step| step.name).zip(1..) {
                 page.follow(&format!("#/{}?lesson={}.{step}", entry.meta.slug, lesson.slug))?;
-                page.wait_step(lesson.position_of(step - 1) + 1)?;
+                page.wait_step(position)?;
                 ensure!(
                     page.eval(WHOLE)? == json!(true),
                     "{} {}.{step} is not on one screen",

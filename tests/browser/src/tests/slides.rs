@@ -38,7 +38,7 @@ fn all_slides_fit(page: &mut Page, slug: &str) -> Result<()> {
         "{}?present#/{slug}?lesson={}.{}",
         page.url(),
         first.slug,
-        first.first_step() + 1
+        first.first_step()
     ))?;
     page.wait_for(".slide")?;
     for lesson in lessons {

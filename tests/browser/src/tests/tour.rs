@@ -52,7 +52,7 @@ fn a_lesson_from_start_to_end(page: &mut Page) -> Result<()> {
     for entry in sample_explainers() {
         let Some(lesson) = (entry.lessons)().first() else { continue };
         page.open(&format!("#/{}?lesson={}.1", entry.meta.slug, lesson.slug))?;
-        for (step, (_, it)) in (1..).zip(lesson.reading_order()) {
+        for (step, it) in (1..).zip(lesson.steps) {
             page.wait_step(step)?;
             equal("title", page.text(".lesson h1")?, it.title.into())?;
             if let Some(ask) = &it.ask {

@@ -49,8 +49,8 @@ impl View {
     /// view in error messages.
     pub fn open(&self, page: &Page, entry: &Entry) -> Result<String> {
         let asks = (entry.lessons)().iter().find_map(|lesson| {
-            let step = lesson.steps.iter().position(|step| step.ask.is_some())?;
-            Some(format!("?lesson={}.{}", lesson.slug, step + 1))
+            let step = lesson.steps.iter().find(|step| step.ask.is_some())?;
+            Some(format!("?lesson={}.{}", lesson.slug, step.name))
         });
         let fragment = format!("?{}#/{}{}", self.query, entry.meta.slug, asks.unwrap_or_default());
         page.goto(&format!("{}{fragment}", page.url()))?;

@@ -11,7 +11,7 @@ use crate::model::level::{self, Level};
 use crate::settings::{ReadRepair, Settings};
 use crate::types::*;
 use crate::world::World;
-use explainer::{Explainer, Player, SettingsSchema, Simulation, revision};
+use explainer::{Explainer, Player, SettingsSchema, Simulation, lesson::archive, revision};
 use link::{Complaint, Link};
 use serde::Serialize;
 use sim::Micros;
@@ -190,9 +190,7 @@ fn read_link(text: &str) -> Result<Link, String> {
     if let Some((slug, number)) = &link.lesson
         && !revision::names_run(&link)
     {
-        let lesson = open(&link)?.lessons().iter().find(|lesson| lesson.slug == slug);
-        let step = lesson.and_then(|lesson| lesson.steps.get(number.checked_sub(1)?));
-        return match step {
+        return match archive::step_named(&crate::ENTRY, slug, *number) {
             Some(step) => Ok(step.link()),
             None => Err(format!("lesson={slug}.{number}: no such step; see REFERENCE.md")),
         };

@@ -17,7 +17,7 @@ pub use offered::{ControlKind, Offered, label_of, name_of, offered, suggested};
 use crate::lesson::control::PLAYS_SECONDS;
 use crate::lesson::{Control, Input, StepKind, StepMetadata};
 use crate::words::shortened;
-use crate::{Fact, Parts, Picture, Player, Step, prose};
+use crate::{Fact, Parts, Picture, Player, Step, StepName, prose};
 use link::figure::{
     CAPTION_KEY, CHART_KEY, CONTROL_KEY, FROM_KEY, KEY, LABEL_KEY, PARTS_KEY, PICTURE_KEY,
     READOUT_KEY, RESULT_KEY,
@@ -327,6 +327,7 @@ impl Figure {
             link::write(&link).split_once('?').map_or(String::new(), |(_, query)| query.into());
 
         Step {
+            name: StepName::DEFAULT,
             line: 0,
             kind: StepKind::Run,
             title: "",

@@ -17,3 +17,4 @@ pub mod exams;
 pub mod interviews;
 pub mod lessons;
 pub mod links;
+pub(crate) mod step_order;

@@ -92,10 +92,9 @@ pub fn draft_of(lesson: &Lesson) -> Draft {
         return draft;
     }
 
-    let indices = lesson.reading_order().into_iter().map(|(index, _)| index);
     Draft {
         title: lesson.title.into(),
-        steps: indices.filter_map(|index| DraftStep::referring_to(lesson, index)).collect(),
+        steps: lesson.steps.iter().map(|step| DraftStep::referring_to(lesson, step)).collect(),
         opening: lesson.opening.into(),
         recap: lesson.recap.into(),
         in_practice: lesson.in_practice.into(),

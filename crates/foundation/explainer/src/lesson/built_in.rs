@@ -5,29 +5,26 @@
 //! the site's, its link stays short, and later corrections of the step reach it.
 
 use super::draft::DraftStep;
-use super::{Lesson, StepKind, StepMetadata};
+use super::{Lesson, Step, StepKind, StepMetadata, archive};
 use crate::{Entry, revision};
 
 impl DraftStep {
-    /// A reference to the step of a built-in lesson with this index, counted from 0.
-    pub fn referring_to(lesson: &Lesson, index: usize) -> Option<DraftStep> {
-        let step = lesson.steps.get(index)?;
-        let reference = Some((lesson.slug.into(), index + 1));
-        Some(DraftStep {
-            reference,
+    /// A reference to a step of a built-in lesson.
+    pub fn referring_to(lesson: &Lesson, step: &Step) -> DraftStep {
+        DraftStep {
+            reference: Some((lesson.slug.into(), step.name)),
             title: step.title.into(),
             topic: step.topic.into(),
             ..DraftStep::default()
-        })
+        }
     }
 
     /// A copy of the built-in step to which this one refers. `None` if this is no reference, or the
     /// step does not exist.
     fn original(&self, entries: &[&Entry]) -> Option<DraftStep> {
-        let (slug, number) = self.reference.as_ref()?;
+        let (slug, name) = self.reference.as_ref()?;
         let entry = entries.iter().find(|entry| entry.meta.slug == self.topic)?;
-        let lesson = (entry.lessons)().iter().find(|lesson| lesson.slug == slug)?;
-        let mut copy = DraftStep::from(lesson.steps.get(number.checked_sub(1)?)?);
+        let mut copy = DraftStep::from(archive::step_named(entry, slug, name.0)?);
 
         // The other metadata concerns the step's place in its own lesson and in the topic's
         // article.
@@ -49,11 +46,11 @@ impl DraftStep {
     /// differs from the original's. `entries` must include the step's topic, with its lessons
     /// loaded.
     pub fn resolved(&self, entries: &[&Entry]) -> Result<DraftStep, String> {
-        let Some((slug, number)) = &self.reference else { return Ok(self.clone()) };
+        let Some((slug, name)) = &self.reference else { return Ok(self.clone()) };
         let Some(original) = self.original(entries) else {
-            let name = link::shorten(&format!("#/{}?lesson={slug}.{number}", self.topic));
+            let link = link::shorten(&format!("#/{}?lesson={slug}.{name}", self.topic));
             return Err(format!(
-                "there is no built-in step “{name}”; check its link, or use a newer Moving Parts"
+                "there is no built-in step “{link}”; check its link, or use a newer Moving Parts"
             ));
         };
 
@@ -68,6 +65,27 @@ impl DraftStep {
             step.kind = StepKind::Run;
         }
         Ok(step)
+    }
+
+    /// Like `resolved`, but a reference that cannot be resolved becomes a text slide that says so.
+    /// Only readers get that slide: the teacher's text keeps the reference.
+    pub fn resolved_or_notice(&self, entries: &[&Entry]) -> DraftStep {
+        self.resolved(entries).unwrap_or_else(|why| {
+            // The message quotes the teacher's text, which must not be read as markup.
+            let why = why.replace(['\\', '`', '*', '[', '{'], "");
+            DraftStep {
+                line: self.line,
+                kind: StepKind::Text,
+                title: self.title.clone(),
+                topic: self.topic.clone(),
+                text: format!("This slide is missing: {why}."),
+                metadata: StepMetadata {
+                    notes: self.metadata.notes.clone(),
+                    ..StepMetadata::default()
+                },
+                ..DraftStep::default()
+            }
+        })
     }
 
     /// Applies a change to the resolved step. The result is still a reference if only the title,

@@ -6,7 +6,7 @@
 
 use super::{
     Control, Depth, Fact, Guess, IN_PRACTICE, Lesson, Own, Picture, Predict, RECAP, Step, StepKind,
-    StepMetadata, Task,
+    StepMetadata, StepName, Task,
 };
 use crate::prose::blocks::with_hard_breaks;
 use link::Link;
@@ -31,18 +31,19 @@ pub struct Draft {
     pub recap_title: String,
     pub in_practice_title: String,
     pub depth: Depth,
-    pub successors: Vec<String>,
 }
 
 /// The editable form of a [`Step`].
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct DraftStep {
+    /// The line `Name:`, which counts only in a built-in lesson.
+    pub name: Option<StepName>,
     pub line: usize,
     pub kind: StepKind,
     /// Set if this step only refers to a built-in step of `topic`: the slug of its lesson, and its
-    /// number. Until `resolved` fills it in, such a step has only a title, and perhaps notes and a
+    /// name. Until `resolved` fills it in, such a step has only a title, and perhaps notes and a
     /// text for its slide.
-    pub reference: Option<(String, usize)>,
+    pub reference: Option<(String, StepName)>,
     pub title: String,
     pub topic: String,
     pub state: String,
@@ -92,18 +93,8 @@ impl Draft {
         }
         if self.steps.is_empty() {
             errors.push((1, "the lesson has no step; begin one with “## Its title”".into()));
-        } else if self.steps.iter().all(|step| step.metadata.is_retired) {
-            errors
-                .push((1, "every step is retired; keep one, or retire the lesson instead".into()));
         }
-
         errors.extend(self.steps.iter().flat_map(DraftStep::unfinished));
-        for (steps_before, step) in self.steps.iter().enumerate() {
-            if step.metadata.follows.is_some_and(|number| number > steps_before) {
-                let why = "“Follows” must name an earlier step, or 0 for the lesson’s start";
-                errors.push((step.line, why.into()));
-            }
-        }
         errors
     }
 
@@ -131,7 +122,6 @@ impl Draft {
             in_practice_title: title_or(self.in_practice_title, IN_PRACTICE),
             language: self.language.leak(),
             depth: self.depth,
-            successors: self.successors.leak(),
         }
     }
 }
@@ -188,6 +178,7 @@ impl DraftStep {
         // On a slide without a run, the line breaks are the author's layout.
         let text = if self.kind.has_run() { self.text } else { with_hard_breaks(&self.text) };
         Step {
+            name: self.name.unwrap_or(StepName::DEFAULT),
             line: self.line,
             kind: self.kind,
             title: leak(self.title),
@@ -282,6 +273,7 @@ impl From<&Step> for DraftStep {
     fn from(step: &Step) -> DraftStep {
         let to_strings = |keys: &[&str]| keys.iter().map(|key| key.to_string()).collect();
         DraftStep {
+            name: None,
             line: step.line,
             kind: step.kind,
             reference: None,

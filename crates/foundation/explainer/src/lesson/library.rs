@@ -4,7 +4,7 @@
 //! the topic's folder `lessons/`. The page fetches one *bundle* for each topic: a text with all its
 //! files, each after a form feed and a line with the file's name.
 
-use super::{FileError, Guess, Lesson};
+use super::{FileError, Guess, Lesson, archive};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 /// A form feed, which comes before each file in a bundle.
@@ -14,10 +14,11 @@ const SEPARATOR: char = '\u{c}';
 pub const QUESTIONS_FILE: &str = "questions.md";
 
 #[derive(Clone, Copy)]
-struct Topic {
-    slug: &'static str,
-    lessons: &'static [Lesson],
-    bundle: &'static str,
+pub(super) struct Topic {
+    pub slug: &'static str,
+    pub lessons: &'static [Lesson],
+    pub bundle: &'static str,
+    pub guess: Option<&'static Guess>,
 }
 
 /// The topics whose lessons have been read.
@@ -27,7 +28,7 @@ fn loaded_topics() -> MutexGuard<'static, Vec<Topic>> {
     LOADED.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-fn loaded_topic(slug: &str) -> Option<Topic> {
+pub(super) fn loaded_topic(slug: &str) -> Option<Topic> {
     loaded_topics().iter().find(|topic| topic.slug == slug).copied()
 }
 
@@ -39,9 +40,7 @@ fn loaded_lessons(slug: &str) -> Option<&'static [Lesson]> {
 pub fn questions(entry: &crate::Entry) -> Option<&'static str> {
     // Asking for the lessons makes a native program load the bundle.
     (entry.lessons)();
-    let bundle = loaded_topic(entry.meta.slug)?.bundle;
-    let (_, text) = files_in(bundle).find(|(name, _)| *name == QUESTIONS_FILE)?;
-    Some(text)
+    file_in(loaded_topic(entry.meta.slug)?.bundle, QUESTIONS_FILE)
 }
 
 /// Parses each lesson in a topic's bundle.
@@ -50,9 +49,18 @@ pub fn read_bundle(
     text: &'static str,
     guess: Option<&'static Guess>,
 ) -> impl Iterator<Item = Result<Lesson, FileError>> {
-    files_in(text)
-        .filter(|(file, _)| *file != QUESTIONS_FILE)
-        .map(move |(file, text)| super::read(file, text, slug, guess))
+    lesson_files_in(text).map(move |(file, text)| super::read(file, text, slug, guess))
+}
+
+/// The name and the text of each lesson in a bundle.
+pub(super) fn lesson_files_in(bundle: &str) -> impl Iterator<Item = (&str, &str)> {
+    const NO_LESSONS: [&str; 3] = [QUESTIONS_FILE, archive::FOLDER, archive::SUCCESSORS_FILE];
+    files_in(bundle).filter(|(file, _)| !NO_LESSONS.contains(file))
+}
+
+/// The text of one file in a bundle.
+pub fn file_in<'a>(bundle: &'a str, name: &str) -> Option<&'a str> {
+    files_in(bundle).find(|(file, _)| *file == name).map(|(_, text)| text)
 }
 
 /// A file as it appears in a bundle.
@@ -84,7 +92,7 @@ pub fn add(
             Err(mistake) => mistakes.push(mistake),
         }
     }
-    loaded_topics().push(Topic { slug, lessons: lessons.leak(), bundle });
+    loaded_topics().push(Topic { slug, lessons: lessons.leak(), bundle, guess });
     mistakes
 }
 
@@ -100,13 +108,16 @@ pub fn of<E: crate::Explainer>() -> &'static [Lesson] {
 }
 
 #[cfg(not(target_arch = "wasm32"))]
-pub use files::{bundle, bundle_folder, folder, mistakes, of};
+pub use {
+    super::mistakes::mistakes,
+    files::{archive_bundle, archive_folder, bundle, bundle_folder, folder, of},
+};
 
 /// Reads lessons from the file system, for native programs and tests.
 #[cfg(not(target_arch = "wasm32"))]
 mod files {
     use super::*;
-    use crate::{Explainer, Registration};
+    use crate::Explainer;
     use std::path::{Path, PathBuf};
     use std::{fs, io};
 
@@ -115,12 +126,27 @@ mod files {
         crate::topic_folder(slug).join("lessons")
     }
 
-    /// Joins the files of a topic's lessons, in the order of their numbers, and its questions.
+    pub fn archive_folder(slug: &str) -> PathBuf {
+        crate::topic_folder(slug).join(archive::FOLDER)
+    }
+
+    /// Joins the files of a topic's archive. Empty if it has none.
+    pub fn archive_bundle(slug: &str) -> io::Result<String> {
+        let folder = archive_folder(slug);
+        if folder.exists() { bundle_folder(folder, "") } else { Ok(String::new()) }
+    }
+
+    /// Joins the files of a topic's lessons, in the order of their numbers, its questions, and the
+    /// index of its archive.
     pub fn bundle(slug: &str) -> io::Result<String> {
         let mut bundle = bundle_folder(folder(slug), "")?;
         let questions = crate::topic_folder(slug).join(QUESTIONS_FILE);
         if questions.exists() {
             bundle += &bundle_entry(&questions, QUESTIONS_FILE)?;
+        }
+        let index = archive::index_of(&archive_bundle(slug)?);
+        if !index.is_empty() {
+            bundle += &bundled(archive::FOLDER, &index);
         }
         Ok(bundle)
     }
@@ -173,41 +199,5 @@ mod files {
             }
         }
         loaded_lessons(slug).unwrap_or_default()
-    }
-
-    /// All mistakes in the lessons of a topic. If `only` names a file, just that lesson's
-    /// simulations are run. Each mistake has its file's path from the repository's root.
-    pub fn mistakes(topic: &Registration, only: Option<&str>) -> io::Result<Vec<FileError>> {
-        let slug = topic.entry.meta.slug;
-        // Without a readable glossary, the lessons' terms would go unchecked.
-        crate::lesson::glossary::file()?;
-
-        let mut mistakes = Vec::new();
-        let mut lesson_slugs = Vec::new();
-        for lesson in read_bundle(slug, bundle(slug)?.leak(), topic.guess) {
-            let lesson = match lesson {
-                Ok(lesson) => lesson,
-                Err(mistake) => {
-                    mistakes.push(mistake);
-                    continue;
-                }
-            };
-            if lesson_slugs.contains(&lesson.slug) {
-                let why = format!(
-                    "another lesson is called “{}”, too; rename one of the files",
-                    lesson.slug
-                );
-                mistakes.push(FileError { file: lesson.file.into(), line: 1, why });
-            }
-            lesson_slugs.push(lesson.slug);
-            if only.is_none_or(|file| file == lesson.file) {
-                mistakes.extend(crate::lesson::verify(topic.entry, &lesson));
-            }
-        }
-
-        for mistake in &mut mistakes {
-            mistake.file = format!("topics/{slug}/lessons/{}", mistake.file);
-        }
-        Ok(mistakes)
     }
 }

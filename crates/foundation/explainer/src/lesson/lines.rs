@@ -94,12 +94,6 @@ impl<'a> Line<'a> {
         self.after("Depth") == Some("deeper")
     }
 
-    /// The links in a line such as ``Retired: `#/raft?lesson=elect.1` ``. Without a link, such a
-    /// line is text, because lessons that users have stored may contain it.
-    pub fn successors(self) -> Option<&'a str> {
-        self.after("Retired").filter(|links| links.starts_with("`#/"))
-    }
-
     /// Whether the line gives a lesson its structure, and so cannot be a part of a text.
     pub fn is_structure(self) -> bool {
         const KEYWORDS: [&str; 8] =
@@ -109,9 +103,8 @@ impl<'a> Line<'a> {
         }
 
         let is_question_or_heading = self.text.starts_with(['>', '#']);
-        let has_keyword = KEYWORDS.iter().any(|keyword| self.after(keyword).is_some())
-            || self.goes_deeper()
-            || self.successors().is_some();
+        let has_keyword =
+            KEYWORDS.iter().any(|keyword| self.after(keyword).is_some()) || self.goes_deeper();
         let is_step_property = self
             .item()
             .and_then(|item| item.split_once(':'))

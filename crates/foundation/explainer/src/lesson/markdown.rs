@@ -28,7 +28,7 @@ pub use step::{is_wrapped, quotation};
 
 use super::draft::{Draft, DraftStep, LineError};
 use super::lines::{self, Line, Lines};
-use super::{Depth, FileError, Guess, Lesson, properties};
+use super::{Depth, FileError, Guess, Lesson, names, properties};
 use crate::formats;
 
 /// The current version of the format.
@@ -42,8 +42,6 @@ pub(super) const IN_PRACTICE_SECTION: &str = "real systems";
 
 const HOW_TO_NAME: &str = "name the file like 01-first-lesson.md: a number for the order, then \
                            small letters, digits and dashes";
-const HOW_TO_RETIRE: &str =
-    "a retired lesson has “Depth: deeper” and a line such as “Retired: `#/raft?lesson=elect.1`”";
 pub const OUT_OF_PLACE: &str =
     "this line is out of place; a step has its run, then a question or a task, then the text";
 
@@ -55,11 +53,21 @@ pub fn read(
     topic: &str,
     guess: Option<&'static Guess>,
 ) -> Result<Lesson, FileError> {
+    let (slug, draft) = read_draft(file, text, topic)?;
+    Ok(draft.publish(file, slug, None, &|_| guess))
+}
+
+/// Reads and checks the file of a built-in lesson. Also returns the lesson's name in links.
+pub(super) fn read_draft(
+    file: &'static str,
+    text: &str,
+    topic: &str,
+) -> Result<(&'static str, Draft), FileError> {
     let in_file = |(line, why): LineError| FileError { file: file.into(), line, why };
     let Some(slug) = slug_of(file) else { return Err(in_file((1, HOW_TO_NAME.into()))) };
     let draft = parse(text, topic).map_err(in_file)?;
     check_built_in(&draft, topic).map_err(in_file)?;
-    Ok(draft.publish(file, slug, None, &|_| guess))
+    Ok((slug, draft))
 }
 
 /// The name in links of a lesson's file: `elect` for `01-elect.md`. `None` if the file is not named
@@ -84,17 +92,9 @@ fn check_built_in(draft: &Draft, topic: &str) -> Result<(), LineError> {
         return Err((step.line, why.into()));
     }
 
-    // A line `Retired` without a link has been read as a part of the opening.
-    let is_retired_without_link =
-        lines::lines_of(&draft.opening).iter().any(|line| line.after("Retired").is_some());
-    let is_retired_main_lesson = !draft.successors.is_empty() && draft.depth == Depth::Main;
-    if is_retired_without_link || is_retired_main_lesson {
-        return Err((1, HOW_TO_RETIRE.into()));
-    }
-
     match draft.unfinished().into_iter().next() {
         Some(error) => Err(error),
-        None => Ok(()),
+        None => names::check(draft),
     }
 }
 
@@ -105,6 +105,7 @@ pub fn parse(text: &str, topic: &str) -> Result<Draft, LineError> {
     let mut lines = lines::lines_of(&text);
     lines::mark_code(&mut lines)?;
 
+    let lines = formats::step_order::upgraded(&lines);
     let mut sections = lines::sections(&lines);
     let head = sections.next().unwrap_or(Lines(&[]));
     let (mut draft, topic) = read_head(head, topic)?;
@@ -141,8 +142,6 @@ fn read_head<'a>(mut lines: Lines<'a>, mut topic: &'a str) -> Result<(Draft, &'a
             draft.author = author.into();
         } else if line.goes_deeper() {
             draft.depth = Depth::Deeper;
-        } else if let Some(links) = line.successors() {
-            draft.successors = items_in_backticks(line, links)?;
         } else if let Some(slug) = line.after("Explainer") {
             topic = slug.trim_matches('`');
         } else if let Some(terms) = line.after("Search terms") {

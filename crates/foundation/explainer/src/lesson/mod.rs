@@ -6,11 +6,13 @@
 //! solve with its controls. The simulation computes the right answer; the file never states it.
 //!
 //! *Built-in* lessons are in a topic's folder `lessons/`, and are also the chapters of that topic's
-//! article. A teacher's [`own`] lesson is stored in a link.
+//! article. What leaves them moves to its [`archive`]. A teacher's [`own`] lesson is stored in a
+//! link.
 //!
 //! [`parse`] turns Markdown into an editable [`draft`], [`write()`] turns it back, and [`verify()`]
 //! runs the steps to find the mistakes that parsing cannot.
 
+pub mod archive;
 pub mod authoring;
 mod built_in;
 pub mod control;
@@ -19,6 +21,9 @@ pub mod glossary;
 pub mod library;
 pub mod lines;
 mod markdown;
+#[cfg(not(target_arch = "wasm32"))]
+mod mistakes;
+mod names;
 mod outline;
 pub mod own;
 pub mod properties;
@@ -37,6 +42,7 @@ pub(crate) use markdown::OUT_OF_PLACE;
 pub use markdown::{
     FORMAT, IN_PRACTICE, RECAP, is_language_tag, is_wrapped, parse, quotation, read, slug_of,
 };
+pub use names::StepName;
 pub use outline::{ArticleMode, Outline};
 pub use sheet_number::SheetNumber;
 pub use stops::Stops;
@@ -78,6 +84,7 @@ pub struct Lesson {
     pub terms: &'static str,
     /// Set for a teacher's own lesson, and `None` for a built-in one.
     pub own: Option<Own>,
+    /// In reading order. To find a step by its name, call [`Lesson::step`].
     pub steps: &'static [Step],
     /// The text before the first step. It may be empty, like the next two.
     pub opening: &'static str,
@@ -91,9 +98,6 @@ pub struct Lesson {
     /// The language tag of the lesson's words; empty if the lesson names none.
     pub language: &'static str,
     pub depth: Depth,
-    /// Empty unless the lesson is retired. Then these are the links to where its subject is now
-    /// taught.
-    pub successors: &'static [String],
 }
 
 /// Whether a newcomer needs a lesson.
@@ -124,6 +128,7 @@ pub struct Own {
 
 /// A lesson step: a simulation run, a short explanation, and the parts of the picture to show.
 pub struct Step {
+    pub name: StepName,
     /// The line of the step's title in the lesson's file.
     pub line: usize,
     pub kind: StepKind,
@@ -197,15 +202,10 @@ pub struct StepMetadata {
     /// What the projector shows under the picture, in place of the question. It may have several
     /// lines.
     pub slide: String,
-    /// Places the step after the one with this number, or first for 0. So a new step can be added
-    /// at the end of the file, where it renumbers no step that released links name.
-    pub follows: Option<usize>,
     /// Set if the step's last picture is its lesson's thumbnail: the left, top, right and bottom
     /// edges of the crop, in per cent.
     pub thumbnail: Option<[u8; 4]>,
     pub article_mode: ArticleMode,
-    /// A retired step is left out of its lesson, but keeps its number, and links to it still work.
-    pub is_retired: bool,
     /// The lines `Guess`, `Guess from` and `Guess reply`, which `Variation` reads.
     pub guess: String,
     pub guess_from: String,
@@ -365,69 +365,19 @@ impl Lesson {
         self.file.starts_with("00-")
     }
 
-    /// A retired lesson is on no list, but links to it still work.
-    pub fn is_retired(&self) -> bool {
-        !self.successors.is_empty()
+    /// The slug of a built-in lesson's topic. For a teacher's lesson, that of its first step.
+    pub fn topic(&self) -> &'static str {
+        self.steps.first().map_or("", |step| step.topic)
     }
 
-    /// The steps that are not retired, with their indexes, in the order in which they are read.
-    pub fn reading_order(&self) -> Vec<(usize, &'static Step)> {
-        let mut order = self.order_of_all();
-        order.retain(|(_, step)| !step.metadata.is_retired);
-        order
-    }
-
-    /// The steps' indexes in reading order, for a reader who is at the step `current`. That step is
-    /// included even if it is retired.
-    pub fn order_around(&self, current: usize) -> Vec<usize> {
-        self.order_of_all()
-            .into_iter()
-            .filter(|(index, step)| *index == current || !step.metadata.is_retired)
-            .map(|(index, _)| index)
-            .collect()
-    }
-
-    /// All steps with their indexes, in the order of the file unless a line `Follows` moves one.
-    fn order_of_all(&self) -> Vec<(usize, &'static Step)> {
-        let mut order: Vec<(usize, &Step)> = Vec::new();
-        for (index, step) in self.steps.iter().enumerate() {
-            let place = match step.metadata.follows {
-                Some(number) => {
-                    // Steps are numbered from 1, so `Follows: 0` finds none, and the step goes
-                    // first.
-                    let predecessor = order.iter().position(|(earlier, _)| earlier + 1 == number);
-                    predecessor.map_or(0, |place| place + 1)
-                }
-                None => order.len(),
-            };
-            order.insert(place, (index, step));
-        }
-        order
-    }
-
-    /// The index of the step that is read first.
-    pub fn first_step(&self) -> usize {
-        self.reading_order().first().map_or(0, |(index, _)| *index)
-    }
-
-    /// Whether no step is read after the one with this index.
-    pub fn ends_with(&self, step: usize) -> bool {
-        self.order_around(step).last() == Some(&step)
-    }
-
-    /// How many steps are read before the one with this index.
-    pub fn position_of(&self, step: usize) -> usize {
-        self.order_around(step).iter().position(|index| *index == step).unwrap_or(0)
-    }
-
-    /// The link that opens a step, counted from 0, and names no run of its own.
-    pub fn link(&self, step: usize) -> Link {
-        let slug = self.steps.get(step).map_or("", |step| step.topic).into();
+    /// The link that opens a step, and names no run of its own.
+    pub fn link(&self, step: StepName) -> Link {
+        let slug = self.live_step(step).map_or(self.topic(), |step| step.topic).into();
         let parts = match self.own {
             Some(own) => vec![(own::KEY.to_string(), own.packed.to_string())],
             None => Vec::new(),
         };
-        Link { slug, parts, lesson: Some((self.slug.into(), step + 1)), ..Link::default() }
+        Link { slug, parts, lesson: Some((self.slug.into(), step.0)), ..Link::default() }
     }
 
     /// Credits the author of a teacher's lesson. `None` for a built-in lesson.

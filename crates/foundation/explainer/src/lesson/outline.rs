@@ -42,7 +42,7 @@ pub struct Outline {
     pub in_short: Option<&'static Lesson>,
     /// The chapters on the article's main page.
     pub main: &'static [Lesson],
-    /// The chapters with pages of their own, including the retired ones.
+    /// The chapters with pages of their own.
     pub deeper: &'static [Lesson],
 }
 
@@ -61,11 +61,6 @@ impl Outline {
         self.main.iter().chain(self.deeper)
     }
 
-    /// The deeper chapters to which the article links.
-    pub fn offered(self) -> impl Iterator<Item = &'static Lesson> {
-        self.deeper.iter().filter(|lesson| !lesson.is_retired())
-    }
-
     /// The number of figures on the main page: one for the first screen, and one for each step.
     pub fn figures(self) -> usize {
         1 + self.main.iter().map(|lesson| lesson.article_steps().len()).sum::<usize>()
@@ -77,16 +72,16 @@ impl Lesson {
         self.slug == IN_SHORT
     }
 
-    /// The steps that the article shows, with their indexes, in its order.
-    pub fn article_steps(&self) -> Vec<(usize, &'static Step)> {
-        self.reading_order().into_iter().filter(|(_, step)| step.is_in_article()).collect()
+    /// The steps that the article shows, in its order.
+    pub fn article_steps(&self) -> Vec<&'static Step> {
+        self.steps.iter().filter(|step| step.is_in_article()).collect()
     }
 }
 
 impl Step {
     /// Whether the article shows this step.
     pub fn is_in_article(&self) -> bool {
-        self.metadata.article_mode != ArticleMode::Skipped && !self.metadata.is_retired
+        self.metadata.article_mode != ArticleMode::Skipped
     }
 
     /// As much of the question or the task as the article shows.

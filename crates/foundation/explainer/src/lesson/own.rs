@@ -5,7 +5,7 @@
 //! fills in the built-in steps to which it refers, and [`publish`] makes the final `Lesson`.
 
 use super::draft::{Draft, DraftStep, Guesses, LineError};
-use super::{Lesson, Own, parse};
+use super::{Lesson, Own, StepName, parse};
 use crate::Entry;
 use link::Link;
 use sim::decimal::grouped;
@@ -71,7 +71,7 @@ fn faults_of_step(step: &DraftStep, explainers: &[&str]) -> Vec<LineError> {
         for why in super::faults_without_run(&[&step.text, &step.metadata.notes]) {
             errors.push((step.line, why));
         }
-    } else if !explainers.contains(&step.topic.as_str()) {
+    } else if step.reference.is_none() && !explainers.contains(&step.topic.as_str()) {
         let name = link::shorten(&step.topic);
         let why = format!("there is no explainer “{name}”: there are {}", explainers.join(", "));
         errors.push((step.line, why));
@@ -117,17 +117,26 @@ fn assign_topics_to_slides(draft: &mut Draft, fallback: &str) {
 }
 
 /// Fills in the built-in steps to which a draft refers. `entries` are its topics, with their
-/// lessons loaded.
-pub fn resolve(mut draft: Draft, entries: &[&Entry]) -> Result<Draft, LineError> {
+/// lessons loaded. A slide whose step does not exist says so, and the others are not affected.
+pub fn resolve(mut draft: Draft, entries: &[&Entry]) -> Draft {
     for step in &mut draft.steps {
-        *step = step.resolved(entries).map_err(|why| (step.line, why))?;
+        *step = step.resolved_or_notice(entries);
+
+        // The page needs a run behind a text slide too, even if the missing step's topic is unknown.
+        let has_topic = entries.iter().any(|entry| entry.meta.slug == step.topic);
+        if !has_topic && let Some(entry) = entries.first() {
+            step.topic = entry.meta.slug.into();
+        }
     }
-    Ok(draft)
+    draft
 }
 
 /// The lesson that `read` and `resolve` have made of `text`. It stays in memory until the program
 /// ends.
-pub fn publish(draft: Draft, text: &str, guesses: Guesses) -> Lesson {
+pub fn publish(mut draft: Draft, text: &str, guesses: Guesses) -> Lesson {
+    for (step, position) in draft.steps.iter_mut().zip(1..) {
+        step.name = Some(StepName(position));
+    }
     let packed = link::packed::pack(text).leak();
     let own = Own { author: draft.author.clone().leak(), text: text.to_string().leak(), packed };
     draft.publish("", SLUG, Some(own), guesses)

@@ -10,7 +10,7 @@
 //! `docs/lessons.md` says what each property means.
 
 use super::draft::DraftStep;
-use super::{ArticleMode, Control, Fact, Picture, StepKind, StepMetadata};
+use super::{ArticleMode, Control, Fact, Picture, StepKind, StepMetadata, StepName};
 use sim::{Micros, SECOND};
 
 /// The property that refers to a step of a built-in lesson, in place of `Run`.
@@ -29,14 +29,13 @@ const NEVER_TEXT: &[&str] = &[
     "After an action",
     "Replay",
     "Notes",
-    "Follows",
     "Thumbnail",
     BUILT_IN,
 ];
 /// Further properties, which count only in the list under a step's title. Anywhere
 /// else, they are text, because lessons that users have stored may contain such lines.
 const ONLY_IN_LIST: [&str; 8] =
-    ["Slide", "Layout", "Not yet", "Article", "Guess", "Guess from", "Guess reply", "Retired"];
+    ["Slide", "Layout", "Not yet", "Article", "Guess", "Guess from", "Guess reply", "Name"];
 
 /// Whether a property's value is prose, which may go on in the next line. `name` is in lower case.
 pub fn may_wrap(name: &str) -> bool {
@@ -51,6 +50,9 @@ pub fn is_name(name: &str) -> bool {
 /// Applies the line `- name: value` to a step. `name` is in lower case.
 pub fn set(step: &mut DraftStep, name: &str, value: &str) -> Result<(), String> {
     match name {
+        "name" => {
+            step.name = Some(StepName::read(value).ok_or("write a number from 1 to 99")?);
+        }
         "run" => set_run(step, value)?,
         "built-in step" => set_reference(step, value)?,
         "layout" => step.kind = read_layout(step, value)?,
@@ -84,10 +86,6 @@ fn set_metadata(metadata: &mut StepMetadata, name: &str, value: &str) -> Result<
         "replay" => metadata.replay = value.into(),
         "notes" => append(&mut metadata.notes, "\n\n", value),
         "slide" => append(&mut metadata.slide, "\n", value),
-        "follows" => {
-            let number = value.parse().map_err(|_| "write the number of a step")?;
-            metadata.follows = Some(number);
-        }
         "thumbnail" => {
             let how =
                 "write the left, top, right and bottom edges in per cent, such as 0 0 100 100";
@@ -107,8 +105,6 @@ fn set_metadata(metadata: &mut StepMetadata, name: &str, value: &str) -> Result<
             metadata.article_mode =
                 mode.ok_or("write “Article: skip” or “Article: no question”")?;
         }
-        "retired" if value.eq_ignore_ascii_case("yes") => metadata.is_retired = true,
-        "retired" => return Err("write “Retired: yes”, or remove the line".into()),
         "guess" => metadata.guess = value.into(),
         "guess from" => metadata.guess_from = value.into(),
         "guess reply" => metadata.guess_reply = value.into(),
@@ -147,7 +143,7 @@ fn set_reference(step: &mut DraftStep, value: &str) -> Result<(), &'static str> 
     if topic.is_empty() || link.lesson.is_none() {
         return Err("paste the link to one of our steps, such as `#/raft?lesson=elect.2`");
     }
-    step.reference = link.lesson;
+    step.reference = link.lesson.map(|(slug, name)| (slug, StepName(name)));
     step.topic = topic.into();
     Ok(())
 }

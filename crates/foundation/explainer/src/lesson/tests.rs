@@ -40,7 +40,19 @@ Look: nothing moves.
 
 /// Reads a text as a built-in lesson of the topic Raft, as `LESSON` is.
 fn read_raft_lesson(text: &str) -> Result<Lesson, FileError> {
-    read("01-elect.md", text, "raft", None)
+    read("01-elect.md", &with_names(text), "raft", None)
+}
+
+/// Names the steps 1, 2, 3. Each name replaces the empty line under a title, so no line moves.
+fn with_names(text: &str) -> String {
+    let mut lines: Vec<String> = text.split('\n').map(String::from).collect();
+    let mut names = 1..;
+    for index in 2..lines.len() {
+        if lines[index - 2].starts_with("## ") && lines[index].contains(" Run:") {
+            lines[index - 1] = format!("- Name: {}", names.next().unwrap());
+        }
+    }
+    lines.join("\n")
 }
 
 #[test]
@@ -146,7 +158,7 @@ const FORMAT_2: &str = include_str!("../../../../../tests/samples/lesson-format-
 
 /// Reads a text as a built-in lesson about rate limiting, as `FORMAT_2` is.
 fn read_limiter_lesson(text: &str) -> Result<Lesson, FileError> {
-    read("01-old.md", text, "rate-limiting", None)
+    read("01-old.md", &with_names(text), "rate-limiting", None)
 }
 
 /// `FORMAT_2` with further properties in its last step.
@@ -196,7 +208,6 @@ fn a_mistake_in_format_2_is_named() {
         ("- Solution: `burst=9`", "", "no solution"),
         ("- Control: `burst=1..15`", "", "needs a control"),
         ("## In real systems", "## What to remember", "already has this section"),
-        ("- Replay: Send them again", "- Follows: 2", "an earlier step"),
         ("\n---\n", "\n- Parts: `level`\n", "out of place"),
     ] {
         let damaged = FORMAT_2.replacen(right, wrong, 1);
@@ -216,64 +227,70 @@ fn format_2_markup_is_literal_text_in_format_1_even_after_conversion() {
     }
 }
 
-#[test]
-fn a_new_step_or_lesson_comes_early_without_renumbering_the_others() {
-    let text = with_last_step_properties("- Follows: 1");
-    let lessons =
-        ["00-new.md", "01-old.md"].map(|file| read(file, &text, "rate-limiting", None).unwrap());
+/// A built-in lesson whose steps have these lines `Name:`, or none for an empty one.
+fn lesson_with_names(file: &'static str, names: &[&str]) -> Result<Lesson, FileError> {
+    let mut text = String::from("# A\n\n- Format: 2\n");
+    for name in names {
+        let line = if name.is_empty() { String::new() } else { format!("- Name: {name}\n") };
+        text += &format!("\n## Step {name}\n\n{line}- Run: `seed=1`\n\nWords.\n");
+    }
+    read(file, &text, "raft", None)
+}
 
-    let order: Vec<usize> = lessons[0].reading_order().iter().map(|(index, _)| *index).collect();
-    assert_eq!(order, [0, 2, 1]);
+#[test]
+fn steps_are_read_in_the_order_of_the_file_and_found_by_name() {
+    let lesson = lesson_with_names("01-a.md", &["3", "1", "2"]).unwrap();
+    assert_eq!(lesson.order_around(StepName(1)), [3, 1, 2].map(StepName));
+    assert_eq!(lesson.step(StepName(1)).unwrap().title, "Step 1");
+    assert_eq!(lesson.link(lesson.first_step()).lesson, Some(("a".into(), 3)));
+    assert!(lesson.ends_with(StepName(2)) && lesson.step(StepName(4)).is_none());
+}
+
+#[test]
+fn an_introduction_is_not_the_default_lesson() {
+    let lessons = ["00-new.md", "01-old.md"].map(|file| lesson_with_names(file, &["1"]).unwrap());
     assert_eq!(default_of(&lessons).unwrap().slug, "old");
 }
 
 #[test]
-fn a_retired_step_is_shown_only_to_a_reader_who_opens_it_directly() {
-    let text = with_last_step_properties("- Retired: yes");
-    let lesson = read_limiter_lesson(&saved_by_editor(&text)).unwrap();
-
-    assert_eq!(lesson.order_around(0), [0, 1]);
-    assert_eq!(lesson.order_around(2), [0, 1, 2]);
-    assert!(!lesson.ends_with(0));
-    assert!(lesson.ends_with(1));
-    assert!(lesson.ends_with(2));
-    assert_eq!(lesson.reading_order().len(), 2);
-    assert!(!lesson.steps[2].is_in_article());
-}
-
-#[test]
-fn a_retired_chapter_has_a_page_but_the_article_does_not_link_to_it() {
-    let text = FORMAT_2
-        .replace("- Format: 2", "- Format: 2\n- Depth: deeper\n- Retired: `#/a?lesson=b.2`, `#/c`");
-    let lesson = read_limiter_lesson(&saved_by_editor(&text)).unwrap();
-    assert_eq!(lesson.successors, ["#/a?lesson=b.2", "#/c"]);
-
-    let outline = Outline::of(vec![lesson].leak());
-    assert_eq!(outline.deeper.len(), 1);
-    assert_eq!(outline.offered().count(), 0);
-}
-
-#[test]
-fn a_wrong_way_to_retire_is_refused() {
-    for (line, added, message) in [
-        ("- Format", "- Retired: `#/raft`", "Depth: deeper"),
-        ("- Run", "- Retired: no", "Retired: yes"),
-        ("- Run", "- Retired: yes", "every step"),
-    ] {
-        let text = FORMAT_2.replace(line, &format!("{added}\n{line}"));
-        let mistake = read_limiter_lesson(&text).err().expect(added);
+fn a_missing_or_duplicate_name_is_refused() {
+    for (name, message) in
+        [("", "has no name"), ("1", "an earlier step has"), ("0", "1 to 99"), ("b", "1 to 99")]
+    {
+        let mistake = lesson_with_names("01-a.md", &["1", name]).err().expect(name);
         assert!(mistake.why.contains(message), "{mistake}");
     }
 }
 
 #[test]
-fn retired_without_a_link_is_refused_only_in_a_built_in_lesson() {
-    let text =
-        FORMAT_2.replace("- Format: 2", "- Format: 2\n- Depth: deeper\n- Retired: two servers");
-    assert!(read_limiter_lesson(&text).is_err());
+fn an_archived_or_skipped_name_is_refused() {
+    let archived = lesson_with_names("01-a.md", &["2"]).unwrap().steps;
+    let said = |live: &[&str]| {
+        let faults = names::faults(&lesson_with_names("01-a.md", live).unwrap(), archived);
+        faults.into_iter().map(|(_, why)| why).collect::<String>()
+    };
+    assert_eq!(said(&["3", "1"]), "");
+    assert_eq!(said(&["1", "2"]), "an archived step has the name 2; name this one 3");
+    assert!(said(&["1", "4"]).starts_with("no step has the name 3"));
+}
 
-    let draft = parse(&text, "").unwrap();
-    assert!(draft.opening.contains("two servers"), "a teacher may have stored this as text");
+#[test]
+fn a_teachers_steps_are_named_by_position() {
+    let text = with_last_step_properties("- Name: 1");
+    let lesson = own::publish(parse(&text, "").unwrap(), &text, &|_| None);
+    assert_eq!(lesson.order_around(StepName(1)), [1, 2, 3].map(StepName));
+}
+
+#[test]
+fn a_stored_copy_of_a_lesson_of_1_4_keeps_its_order_and_all_its_steps() {
+    let titles = |text: &str| -> Vec<String> {
+        parse(text, "").unwrap().steps.into_iter().map(|step| step.title).collect()
+    };
+    let [first, second, third] = &titles(FORMAT_2)[..] else { panic!("three steps") };
+    let moved = with_last_step_properties("- Follows: 1");
+    assert!(titles(&moved).iter().eq([first, third, second]));
+    let hidden = moved.replacen("- Run:", "- Retired: yes\n- Run:", 1);
+    assert!(titles(&saved_by_editor(&hidden)).iter().eq([third, second, first]));
 }
 
 /// Removes what may change when a draft is saved and opened again: line numbers, and the
@@ -429,7 +446,7 @@ fn slides_without_a_run_and_built_in_steps_are_read_and_written() {
     assert_eq!(text_slide.text, "- Copies\n- Quorums");
 
     assert!(built_in.has_run());
-    assert_eq!(built_in.reference, Some(("overlap".into(), 2)));
+    assert_eq!(built_in.reference, Some(("overlap".into(), StepName(2))));
     assert_eq!(built_in.metadata.slide, "Who answers?");
     assert_eq!(built_in.metadata.notes, "Ask.\n\nThen wait.");
     assert_eq!(built_in.kind, StepKind::Run, "only resolving marks a step as built-in");

@@ -41,7 +41,7 @@ fn step_seconds(step: &Step, pace: Micros) -> u64 {
 
 /// The time for a lesson's opening and the steps that the article shows.
 fn chapter_seconds(lesson: &Lesson, pace: Micros) -> u64 {
-    let steps: u64 = lesson.article_steps().iter().map(|(_, step)| step_seconds(step, pace)).sum();
+    let steps: u64 = lesson.article_steps().iter().map(|step| step_seconds(step, pace)).sum();
     reading_seconds(&[lesson.opening]) + steps
 }
 

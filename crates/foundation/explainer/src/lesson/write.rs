@@ -49,9 +49,6 @@ fn lesson_properties(draft: &Draft) -> String {
     if draft.depth == Depth::Deeper {
         list += "\n- Depth: deeper";
     }
-    if !draft.successors.is_empty() {
-        list += &format!("\n- Retired: `{}`", draft.successors.join("`, `"));
-    }
     list
 }
 
@@ -95,6 +92,9 @@ fn step_blocks(step: &DraftStep) -> Vec<String> {
 /// The list under a step's title.
 fn step_properties(step: &DraftStep) -> String {
     let mut lines = vec![run_line(step)];
+    if let Some(name) = step.name {
+        lines.insert(0, format!("- Name: {name}"));
+    }
     if !step.has_run() && step.kind != StepKind::usual_for(&step.text) {
         let layout = if step.kind == StepKind::Title { "title" } else { "text" };
         lines.push(format!("- Layout: {layout}"));
@@ -131,8 +131,8 @@ fn step_properties(step: &DraftStep) -> String {
 /// The first property of a step, which says where its run comes from.
 fn run_line(step: &DraftStep) -> String {
     let DraftStep { topic, state, .. } = step;
-    if let Some((lesson, number)) = &step.reference {
-        format!("- {BUILT_IN}: `#/{topic}?lesson={}.{number}`", link::encode(lesson))
+    if let Some((lesson, name)) = &step.reference {
+        format!("- {BUILT_IN}: `#/{topic}?lesson={}.{name}`", link::encode(lesson))
     } else if !step.has_run() {
         "- Run: none".into()
     } else if state.is_empty() {
@@ -148,10 +148,8 @@ fn push_metadata(lines: &mut Vec<String>, metadata: &StepMetadata) {
         replay,
         notes,
         slide,
-        follows,
         thumbnail,
         article_mode,
-        is_retired,
         guess,
         guess_from,
         guess_reply,
@@ -166,16 +164,10 @@ fn push_metadata(lines: &mut Vec<String>, metadata: &StepMetadata) {
         push_property(lines, "Notes", paragraph);
     }
 
-    if let Some(number) = follows {
-        push_property(lines, "Follows", &number.to_string());
-    }
     if let Some([left, top, right, bottom]) = thumbnail {
         push_property(lines, "Thumbnail", &format!("{left} {top} {right} {bottom}"));
     }
     push_property(lines, "Article", article_mode.word());
-    if *is_retired {
-        push_property(lines, "Retired", "yes");
-    }
 
     push_property(lines, "Guess", guess);
     push_property(lines, "Guess from", guess_from);

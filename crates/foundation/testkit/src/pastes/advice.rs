@@ -3,7 +3,7 @@
 //! Whether it is right and harmless, only somebody who reads the approved answers can tell.
 
 use super::is_sentence;
-use crate::files;
+use crate::released::is_released_step;
 use explainer::own_data::{Advice, Finding, Rank};
 use parsers::paste::Answer;
 
@@ -55,25 +55,16 @@ fn fault(finding: &Finding, lesson: Option<&str>) -> Option<&'static str> {
         Some("has a decision without a check before it")
     } else if finding.rank == Rank::Fault && finding.advice.is_empty() {
         Some("is a fault without a check or a remedy")
-    } else if lesson.is_some_and(|step| step_exists(step) != Some(true)) {
+    } else if lesson.is_some_and(|step| !step_exists(step)) {
         Some("links to a step that does not exist")
     } else {
         None
     }
 }
 
-/// Reads the lesson's file, because a topic's tests do not have the other topics.
-fn step_exists(address: &str) -> Option<bool> {
-    let (topic, step) = address.split_once('/')?;
-    let (slug, number) = step.split_once('.')?;
-    let lessons = files::list(explainer::topic_folder(topic).join("lessons"));
-    let file = lessons.iter().find(|path| {
-        // A lesson's file is named like `01-order.md`.
-        let stem = path.file_stem().and_then(|stem| stem.to_str()).unwrap_or_default();
-        stem.split_once('-').is_some_and(|(_, name)| name == slug)
-    })?;
-    let lesson = explainer::lesson::parse(&std::fs::read_to_string(file).ok()?, topic).ok()?;
-    Some((1..=lesson.steps.len()).contains(&number.parse().ok()?))
+/// `address` looks like `quorum/majority.2`.
+fn step_exists(address: &str) -> bool {
+    address.split_once('/').is_some_and(|(topic, step)| is_released_step(topic, step))
 }
 
 #[test]

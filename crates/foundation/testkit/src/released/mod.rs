@@ -1,12 +1,16 @@
 //! Links that people have saved in posts, slides and bookmarks must open in every later version,
 //! and show the same run. A topic's `tests/released_links.txt` has both ends of each setting, every
-//! action, every lesson step, comparisons and imported data. It only grows. Each link is
+//! action, comparisons and imported data. It only grows. Each link is
 //! opened as the app wrote it, with `v=1`, even if the list leaves that out.
 
 mod record;
+mod steps;
+
+pub use steps::{every_released_step_keeps_its_run_and_its_question, is_released_step};
 
 use crate::files;
-use crate::steps::{open, steps};
+use crate::steps::open;
+use explainer::lesson::archive;
 use explainer::{Player, Registration, Verdict, handout, revision};
 use record::{Record, Values};
 use sim::digest;
@@ -20,8 +24,7 @@ const MOST_REPORTED: usize = 40;
 fn links(topic: &Registration) -> Vec<String> {
     let slug = topic.entry.meta.slug;
     let mut all: Vec<String> = files::read(topic, LINKS).lines().map(String::from).collect();
-    let mut wanted: Vec<_> =
-        steps(topic).map(|at| format!("lesson={}.{}", at.lesson.slug, at.number)).collect();
+    let mut wanted = Vec::new();
     for spec in open(topic, "").0.schema() {
         let (min, max) = spec.range();
         wanted.extend([min, max].map(|value| format!("{}={}", spec.key, spec.write(value))));
@@ -80,13 +83,11 @@ pub fn released_links_open_and_show_the_same_values(topic: &Registration) {
 }
 
 /// Opens a link, and returns what it shows, or why it is broken. A link to a lesson's step has no
-/// values, because lessons may change.
+/// values, because `steps` checks it.
 fn values_of(topic: &Registration, text: &str) -> Result<Values, String> {
     let (link, mut complaints) = link::parse(text);
     if let Some((slug, number)) = &link.lesson
-        && !(topic.entry.lessons)()
-            .iter()
-            .any(|lesson| lesson.slug == slug && lesson.steps.len() >= *number)
+        && archive::step_named(topic.entry, slug, *number).is_none()
     {
         return Err("its step does not exist".into());
     }

@@ -16,9 +16,9 @@ use crate::web::loading::{Lazy, Missing, topics};
 use crate::web::tools::drop_down::DropDown;
 use crate::web::widgets::modal::{Modal, Sheet};
 use crate::web::widgets::search;
+use explainer::lesson::Outline;
 use explainer::lesson::draft::DraftStep;
-use explainer::lesson::{Outline, authoring};
-use explainer::{Entry, Lesson};
+use explainer::{Entry, Lesson, StepName};
 use leptos::html;
 use leptos::prelude::*;
 
@@ -51,19 +51,18 @@ struct Candidate {
 /// A group for each lesson of a topic.
 fn chapters_of(entry: &Entry) -> Vec<Group> {
     let outline = Outline::of((entry.lessons)());
-    outline.main.iter().chain(outline.in_short).chain(outline.offered()).map(chapter).collect()
+    outline.main.iter().chain(outline.in_short).chain(outline.deeper).map(chapter).collect()
 }
 
 fn chapter(lesson: &Lesson) -> Group {
-    let drafts = authoring::draft_of(lesson).steps;
     let mut steps = Vec::new();
-    for (step, (_, built_in)) in drafts.into_iter().zip(lesson.reading_order()) {
+    for built_in in lesson.steps {
         let about = match (&built_in.ask, &built_in.task) {
             (Some(_), _) => "With a question",
             (None, Some(_)) => "With a task",
             (None, None) => "",
         };
-        steps.push(Candidate { step, about });
+        steps.push(Candidate { step: DraftStep::referring_to(lesson, built_in), about });
     }
     Group { title: lesson.title.into(), is_chapter: true, steps }
 }
@@ -83,7 +82,9 @@ async fn search_steps(query: &str) -> Result<Vec<Group>, Missing> {
         best_topic.get_or_insert(entry);
         let step = link.lesson.and_then(|(slug, number)| {
             let lesson = (entry.lessons)().iter().find(|lesson| lesson.slug == slug)?;
-            DraftStep::referring_to(lesson, number.checked_sub(1)?)
+            // A hit for a whole lesson names step 1, which may be archived.
+            let step = lesson.live_step(StepName(number)).or(lesson.steps.first())?;
+            Some(DraftStep::referring_to(lesson, step))
         });
         steps.extend(step.map(|step| Candidate { step, about: entry.meta.title }));
     }

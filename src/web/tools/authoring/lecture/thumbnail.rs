@@ -44,7 +44,7 @@ fn known_picture(key: u64) -> Option<String> {
 /// Renders and caches the last picture of a step, and returns its URL. `None` if the step's topic
 /// cannot be loaded, or has no such step.
 async fn draw_picture(step: &DraftStep) -> Option<String> {
-    let entry = use_desk().load_topic(&step.topic).await?;
+    let entry = use_desk().load_for(step).await?;
     // The browser gets a turn between two pictures.
     TimeoutFuture::new(0).await;
     let published = step.resolved(&[entry]).ok()?.publish(&|_| None);

@@ -42,7 +42,7 @@ pub fn MorePane() -> impl IntoView {
             <h3>"What to embed"</h3>
             <ContentSwitch />
             <p class="soft" prop:textContent=move || about.get() />
-            {editor.open_lesson().map(|lesson| view! { <StepRange count=lesson.steps.len() /> })}
+            {editor.open_lesson().map(|lesson| view! { <StepRange count=lesson.highest_name().0 /> })}
         </section>
         <PartButtons />
         <section>

@@ -59,7 +59,11 @@ impl Source {
         let figure = figure.unwrap_or_else(|| suggestion::figure(state));
         let is_own_lesson = step.is_some_and(|(place, _)| place.lesson.own.is_some());
         let lesson = step.map(|(place, _)| {
-            link_for_students(place.lesson.link(if is_own_lesson { 0 } else { place.step }))
+            link_for_students(place.lesson.link(if is_own_lesson {
+                place.lesson.first_step()
+            } else {
+                place.step
+            }))
         });
         let choices: Vec<_> = run.parts.iter().filter(|(key, _)| is_authors_key(key)).collect();
         let digest = sim::digest(&(&run.slug, &run.back, choices));

@@ -119,9 +119,7 @@ impl FilmedRuns {
         let steps: Vec<&'static Step> = match span {
             Span::Run(..) => Vec::new(),
             Span::Step(step) => vec![step],
-            Span::Lesson(lesson) => {
-                lesson.reading_order().into_iter().map(|(_, step)| step).collect()
-            }
+            Span::Lesson(lesson) => lesson.steps.iter().collect(),
         };
         let names = if steps.is_empty() {
             page.with_untracked(|state| state.run_titles())

@@ -56,8 +56,7 @@ fn a_released_step_runs_the_design_that_it_was_released_with() {
     };
     for line in include_str!("../../../tests/released_steps.txt").lines() {
         let (name, query) = line.split_once(' ').expect(line);
-        let step = testkit::steps::steps(&crate::REGISTRATION)
-            .find(|at| format!("{}.{}", at.lesson.slug, at.number) == name);
+        let step = testkit::steps::steps(&crate::REGISTRATION).find(|at| at.name() == name);
         let shown = step.expect(name).ended();
         let mut released = open(query);
         released.seek(shown.now());
