@@ -1,5 +1,4 @@
-//! Removes calls of empty functions, functions that only forward to another one, and all but one of
-//! several equal functions.
+//! Removes functions that only forward to another one, and all but one of several equal functions.
 
 use std::collections::BTreeMap;
 
@@ -83,43 +82,10 @@ impl Program {
         }
     }
 
-    /// The compiler cannot see that a function of another crate is empty, such as the one that
-    /// drops a string's bytes. Returns whether a call was removed, which may have emptied its
-    /// caller.
-    pub(super) fn remove_empty_calls(&mut self) -> bool {
-        let parameters_if_empty: Vec<_> = self
-            .functions
-            .iter()
-            .map(|function| {
-                let is_empty = function.calls.is_empty() && function.code == [NO_LOCALS, END];
-                is_empty.then_some(self.types[function.type_index as usize].params().len())
-            })
-            .collect();
-        let mut has_changed = false;
-        for Function { code, calls, .. } in &mut self.functions {
-            let mut removed_bytes = 0;
-            calls.retain_mut(|site| {
-                site.at -= removed_bytes;
-                let Call::Direct(callee) = site.call else { return true };
-                // The code that pushes the arguments goes too, which only simple cases allow.
-                let length = match (parameters_if_empty[callee as usize], site.plain_argument) {
-                    (Some(0), _) => 0,
-                    (Some(1), Some(length)) => length,
-                    _ => return true,
-                };
-                code.drain(site.at - length..site.at);
-                removed_bytes += length;
-                has_changed = true;
-                false
-            });
-        }
-        has_changed
-    }
-
     /// The function to which this one passes its arguments, if it does nothing else.
     fn forwards_to(&self, id: FunctionId) -> Option<FunctionId> {
         let function = self.function(id);
-        let [CallSite { at, call: Call::Direct(target), .. }] = function.calls[..] else {
+        let [CallSite { at, call: Call::Direct(target) }] = function.calls[..] else {
             return None;
         };
         // `code` is stored without its calls, so a forwarder only pushes its parameters and ends.

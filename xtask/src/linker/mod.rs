@@ -4,14 +4,13 @@
 //! a chunk, for each set of modules. There are hundreds of chunks, and they call each other through
 //! the app's table of functions. `read` takes the chunks apart, `fold` removes duplicates, `plan`
 //! decides which functions each file gets, and `write` makes the files. A call within a file is
-//! direct; a call to another file goes through the table. In a release, `peephole`, `locals` and
-//! `order` make the files compress better.
+//! direct; a call to another file goes through the table. In a release, `locals` and `order` make
+//! the files compress better.
 
 mod fold;
 mod locals;
 mod order;
 mod padding;
-mod peephole;
 pub mod plan;
 mod read;
 #[cfg(test)]
@@ -44,9 +43,6 @@ struct CallSite {
     /// The position in `Function::code`.
     at: usize,
     call: Call,
-    /// If the last argument is a local, perhaps plus a constant: the length of its code, which ends
-    /// at `at`.
-    plain_argument: Option<usize>,
 }
 
 #[derive(Default)]

@@ -16,7 +16,7 @@ use wasmparser::{
     Name, NameSectionReader, Operator, Parser, Payload, TypeRef, TypeSectionReader,
 };
 
-use super::{APP, Call, CallSite, Chunk, Function, FunctionId, Program, locals, padding, peephole};
+use super::{APP, Call, CallSite, Chunk, Function, FunctionId, Program, locals, padding};
 use crate::site::Profile;
 
 /// The name under which the main module exports its first global, the stack pointer.
@@ -50,9 +50,6 @@ impl Program {
         program.record_pointers(&table, &only_called(unsplit)?);
         program.ensure_padding_is_invisible()?;
 
-        if profile == Profile::Release {
-            while program.remove_empty_calls() {}
-        }
         program.fold();
         Ok(program)
     }
@@ -331,35 +328,31 @@ impl BodyReader {
         let mut operators =
             body.get_operators_reader()?.into_iter().collect::<Result<Vec<_>, _>>()?;
         if profile == Profile::Release {
-            operators = peephole::shorten(operators);
             types = locals::renumber(of.params().len(), &types, &mut operators);
         }
         *code = wasm_encoder::Function::new_with_locals_types(types).into_raw_body();
         padding::begin_body(of, code)?;
-        // The position of each operator in `code`.
-        let mut starts = Vec::with_capacity(operators.len());
+        // The position in `code` of the operator before the current one.
+        let mut previous_start = 0;
         for (index, operator) in operators.iter().enumerate() {
-            starts.push(code.len());
-            let site = |index: usize, call| {
-                let at = starts[index];
-                let plain_argument =
-                    plain_operand(&operators[..index]).map(|first| at - starts[first]);
-                CallSite { at, call, plain_argument }
-            };
+            let at = code.len();
             match (operator.clone(), &operators[..index]) {
                 (Operator::Call { function_index }, _) => {
-                    calls.push(site(index, Call::Direct(self.first + function_index)));
+                    calls.push(CallSite { at, call: Call::Direct(self.first + function_index) });
                 }
                 (
                     Operator::CallIndirect { table_index: 0, .. },
                     [.., Operator::I32Const { value: slot }],
                 ) => {
                     // The constant is the slot, and so belongs to the call.
-                    code.truncate(starts[index - 1]);
-                    calls.push(site(index - 1, Call::Slot(*slot as u32)));
+                    code.truncate(previous_start);
+                    calls.push(CallSite { at: previous_start, call: Call::Slot(*slot as u32) });
                 }
                 (Operator::CallIndirect { table_index: 0, type_index }, _) => {
-                    calls.push(site(index, Call::Indirect(self.types[type_index as usize])));
+                    calls.push(CallSite {
+                        at,
+                        call: Call::Indirect(self.types[type_index as usize]),
+                    });
                 }
                 (
                     Operator::RefFunc { .. }
@@ -377,6 +370,7 @@ impl BodyReader {
                     self.instruction(operator)?.encode(code);
                 }
             }
+            previous_start = at;
         }
         padding::end_body(of, code);
         Ok(())
@@ -396,18 +390,6 @@ fn needs_main_module(operator: &Operator) -> bool {
             | Operator::TableFill { .. }
             | Operator::TableCopy { .. }
     )
-}
-
-/// If the operators end by pushing a local, perhaps plus a constant: the index of the first one
-/// that does so.
-fn plain_operand(operators: &[Operator]) -> Option<usize> {
-    match operators {
-        [before @ .., Operator::LocalGet { .. }]
-        | [before @ .., Operator::LocalGet { .. }, Operator::I32Const { .. }, Operator::I32Add] => {
-            Some(before.len())
-        }
-        _ => None,
-    }
 }
 
 impl Reencode for BodyReader {

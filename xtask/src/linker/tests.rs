@@ -137,19 +137,6 @@ fn code_is_in_the_main_module_if_a_figure_would_load_it_anyway() {
 }
 
 #[test]
-fn calls_that_do_nothing_are_removed() {
-    let program = program_with(&[
-        ("open", 3, &[4, 6, 5]),
-        ("idle", 0, &[5, 5]),
-        ("empty", 0, &[]),
-        RING[2],
-        RING[4],
-    ]);
-    let open = program.functions.iter().find(|function| function.name == "open").unwrap();
-    assert_eq!(open.callees().map(|id| program.name(id)).collect::<Vec<_>>(), ["twin_a"]);
-}
-
-#[test]
 fn a_topic_that_prints_floats_is_named() {
     let mut chunk = RING;
     chunk[4].0 = "<f64 as core[c593]::fmt::Debug>::fmt";

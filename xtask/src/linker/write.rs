@@ -229,7 +229,7 @@ impl Writer<'_> {
         let function = self.program.function(id);
         let mut body = Vec::new();
         let mut copied = 0;
-        for CallSite { at, call, .. } in &function.calls {
+        for CallSite { at, call } in &function.calls {
             body.extend(&function.code[copied..*at]);
             copied = *at;
             self.call(*call, InstructionSink::new(&mut body));
