@@ -9,20 +9,24 @@ const CHUNK: usize = 128;
 
 /// A list whose clones share memory. Cloning copies one pointer per 128 elements. The first change
 /// of a shared chunk copies that chunk.
+pub type CowVec<T> = ChunkedVec<T, CHUNK>;
+
+/// A [`CowVec`] with `N` elements in a chunk. Small chunks suit a state with hundreds of lists, all
+/// of which grow between two checkpoints.
 #[derive(Clone, Debug)]
-pub struct CowVec<T> {
-    /// All chunks but the last have `CHUNK` elements, and none is empty.
+pub struct ChunkedVec<T, const N: usize> {
+    /// All chunks but the last have `N` elements, and none is empty.
     chunks: Vec<Rc<Vec<T>>>,
     len: usize,
 }
 
-impl<T> Default for CowVec<T> {
+impl<T, const N: usize> Default for ChunkedVec<T, N> {
     fn default() -> Self {
-        CowVec { chunks: Vec::new(), len: 0 }
+        ChunkedVec { chunks: Vec::new(), len: 0 }
     }
 }
 
-impl<T> CowVec<T> {
+impl<T, const N: usize> ChunkedVec<T, N> {
     pub fn len(&self) -> usize {
         self.len
     }
@@ -32,7 +36,7 @@ impl<T> CowVec<T> {
     }
 
     pub fn get(&self, index: usize) -> Option<&T> {
-        self.chunks.get(index / CHUNK)?.get(index % CHUNK)
+        self.chunks.get(index / N)?.get(index % N)
     }
 
     pub fn last(&self) -> Option<&T> {
@@ -46,9 +50,9 @@ impl<T> CowVec<T> {
 
     /// Iterates from `index` to the end, without visiting earlier elements.
     pub fn from(&self, index: usize) -> impl DoubleEndedIterator<Item = &T> {
-        let chunks = self.chunks.get(index / CHUNK..).unwrap_or_default();
+        let chunks = self.chunks.get(index / N..).unwrap_or_default();
         chunks.iter().enumerate().flat_map(move |(nth, chunk)| {
-            let start = if nth == 0 { index % CHUNK } else { 0 };
+            let start = if nth == 0 { index % N } else { 0 };
             chunk.get(start..).unwrap_or_default()
         })
     }
@@ -59,17 +63,17 @@ impl<T> CowVec<T> {
         let chunks_before =
             self.chunks.partition_point(|chunk| chunk.last().is_some_and(&mut is_before));
         match self.chunks.get(chunks_before) {
-            Some(chunk) => chunks_before * CHUNK + chunk.partition_point(is_before),
+            Some(chunk) => chunks_before * N + chunk.partition_point(is_before),
             None => self.len,
         }
     }
 }
 
-impl<T: Clone> CowVec<T> {
+impl<T: Clone, const N: usize> ChunkedVec<T, N> {
     /// Adds an element at the end and returns its index.
     pub fn push(&mut self, element: T) -> usize {
         let index = self.len;
-        if index.is_multiple_of(CHUNK) {
+        if index.is_multiple_of(N) {
             self.chunks.push(Rc::default());
         }
         if let Some(chunk) = self.chunks.last_mut() {
@@ -80,11 +84,11 @@ impl<T: Clone> CowVec<T> {
     }
 
     /// Drops the first chunk if it is full and its last element satisfies `is_old`. The remaining
-    /// indexes shift down by `CHUNK`.
+    /// indexes shift down by `N`.
     pub fn drop_front_if(&mut self, is_old: impl FnOnce(&T) -> bool) {
-        if self.get(CHUNK - 1).is_some_and(is_old) {
+        if self.get(N - 1).is_some_and(is_old) {
             self.chunks.remove(0);
-            self.len -= CHUNK;
+            self.len -= N;
         }
     }
 
@@ -93,10 +97,10 @@ impl<T: Clone> CowVec<T> {
         if len >= self.len {
             return;
         }
-        self.chunks.truncate(len.div_ceil(CHUNK));
-        let ends_inside_a_chunk = !len.is_multiple_of(CHUNK);
+        self.chunks.truncate(len.div_ceil(N));
+        let ends_inside_a_chunk = !len.is_multiple_of(N);
         if ends_inside_a_chunk && let Some(chunk) = self.chunks.last_mut() {
-            Rc::make_mut(chunk).truncate(len % CHUNK);
+            Rc::make_mut(chunk).truncate(len % N);
         }
         self.len = len;
     }
@@ -110,28 +114,28 @@ impl<T: Clone> CowVec<T> {
         while self.len <= index {
             self.push(T::default());
         }
-        let chunk = Rc::make_mut(&mut self.chunks[index / CHUNK]);
-        &mut chunk[index % CHUNK]
+        let chunk = Rc::make_mut(&mut self.chunks[index / N]);
+        &mut chunk[index % N]
     }
 
     /// Returns a mutable reference to an element. If a clone shares the element's chunk, the chunk
     /// is copied first.
     pub fn get_mut(&mut self, index: usize) -> Option<&mut T> {
-        let chunk = self.chunks.get_mut(index / CHUNK)?;
-        Rc::make_mut(chunk).get_mut(index % CHUNK)
+        let chunk = self.chunks.get_mut(index / N)?;
+        Rc::make_mut(chunk).get_mut(index % N)
     }
 }
 
-impl<T: PartialEq> PartialEq for CowVec<T> {
+impl<T: PartialEq, const N: usize> PartialEq for ChunkedVec<T, N> {
     fn eq(&self, other: &Self) -> bool {
         self.chunks == other.chunks
     }
 }
 
-impl<T: Eq> Eq for CowVec<T> {}
+impl<T: Eq, const N: usize> Eq for ChunkedVec<T, N> {}
 
 /// Hashes the elements, so that equal lists have equal hashes whether or not they share chunks.
-impl<T: Hash> Hash for CowVec<T> {
+impl<T: Hash, const N: usize> Hash for ChunkedVec<T, N> {
     fn hash<H: Hasher>(&self, state: &mut H) {
         self.len.hash(state);
         self.iter().for_each(|element| element.hash(state));
