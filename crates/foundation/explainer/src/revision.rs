@@ -14,8 +14,8 @@ pub struct Correction {
     pub what: &'static str,
     /// A link is affected if it has one of these: the key of a setting, a `key=value`, or the name
     /// of an action. With `key~word`, the text of that setting or action must have the word, which
-    /// is written in lower case. `a&b` needs both. If the list is empty, every link that names a
-    /// run is affected.
+    /// is written in lower case. With `key>60`, it must be anything but a plain number up to 60.
+    /// `a&b` needs both. If the list is empty, every link that names a run is affected.
     pub touches: &'static [&'static str],
 }
 
@@ -40,6 +40,10 @@ fn is_in_link(pattern: &str, link: &Link) -> bool {
     let actions =
         link.actions.iter().map(|(_, action)| action.split_once('(').unwrap_or((action, "")));
     let mut entries = settings.chain(actions);
+    if let Some((wanted, limit)) = pattern.split_once('>') {
+        let number = |text: &str| text.trim_end_matches(')').parse().unwrap_or(u64::MAX);
+        return entries.any(|(key, text)| key == wanted && number(text) > number(limit));
+    }
     match pattern.split_once('~') {
         Some((wanted, word)) => entries.any(|(key, text)| key == wanted && has_word(text, word)),
         None => entries.any(|(key, _)| key == pattern),
