@@ -129,7 +129,7 @@ pub fn to_slider(spec: &SettingSpec, value: i64) -> i64 {
             let high = libm::log(max as f64);
             libm::round((libm::log(value.max(1) as f64) - low) / (high - low) * SLIDER_STEPS) as i64
         }
-        _ => value,
+        _ => value / spec.scale(),
     }
 }
 
@@ -156,6 +156,6 @@ pub fn from_slider(spec: &SettingSpec, place: i64) -> i64 {
             let step = rounding_step(value as i64) as f64;
             spec.clamp((libm::round(value / step) * step) as i64)
         }
-        _ => spec.clamp(place),
+        _ => spec.clamp(place * spec.scale()),
     }
 }

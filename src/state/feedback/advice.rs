@@ -69,6 +69,13 @@ impl Slider<'_> {
         }
     }
 
+    fn step(&self) -> i64 {
+        match self {
+            Slider::Setting { spec, .. } => spec.scale(),
+            Slider::Stops(_) => 1,
+        }
+    }
+
     fn position_in(&self, trial: &Trial) -> i64 {
         match self {
             Slider::Setting { index, .. } => trial.run.setting_value(*index),
@@ -126,7 +133,7 @@ impl Trial<'_> {
                 let solution = &self.step.task.as_ref()?.solution;
                 solution.iter().rev().find_map(|change| slider.position_after(change))?
             }
-            Stride::OnePosition => from + sign,
+            Stride::OnePosition => from + sign * slider.step(),
             Stride::ToEnd if sign > 0 => highest,
             Stride::ToEnd => lowest,
         };

@@ -32,7 +32,10 @@ fn moves_by_control(entry: &Entry, step: &Step) -> Vec<Vec<String>> {
     let moves = inputs.map(|input| match input {
         Input::Slider { spec, .. } => {
             let (lowest, highest) = spec.range();
-            (lowest..=highest).map(|value| format!("{}={}", spec.key, spec.write(value))).collect()
+            (lowest..=highest)
+                .step_by(spec.scale() as usize)
+                .map(|value| format!("{}={}", spec.key, spec.write(value)))
+                .collect()
         }
         Input::Choice { spec, options, .. } | Input::Toggle { spec, options, .. } => options
             .iter()

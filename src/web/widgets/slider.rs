@@ -157,7 +157,7 @@ impl Slider {
         let step = if matches!(self.spec.kind, Kind::Number { log: true, .. }) {
             rounding_step(now)
         } else {
-            1
+            self.spec.scale()
         };
         self.move_to(now + direction * step);
     }

@@ -65,7 +65,7 @@ fn needs_full_parsers(schema: &[SettingSpec], key: &str, value: &str) -> bool {
 
 /// Accepts only a plain integer within the setting's range.
 fn read_integer(spec: &SettingSpec, text: &str) -> SettingValue {
-    let parsed: Option<i64> = text.parse().ok();
+    let parsed = spec.plain_integer(text);
     let nearest = parsed.map(|value| spec.clamp(value));
     if let Some(value) = parsed
         && parsed == nearest
@@ -73,7 +73,7 @@ fn read_integer(spec: &SettingSpec, text: &str) -> SettingValue {
         return Ok(value);
     }
     let (min, max) = spec.range();
-    Err((nearest, format!("write a whole number from {min} to {max}")))
+    Err((nearest, format!("write a whole number from {} to {}", spec.write(min), spec.write(max))))
 }
 
 #[cfg(test)]

@@ -100,7 +100,7 @@ fn settings(player: &dyn Player) -> String {
     let rows = player.schema().iter().enumerate().map(|(i, spec)| {
         let values = match spec.kind {
             Kind::Number { min, max, unit, .. } => {
-                format!("{min} to {max} {}", unit.trim()).trim().into()
+                format!("{} to {} {}", spec.write(min), spec.write(max), unit.trim()).trim().into()
             }
             Kind::Choice(options) => {
                 options.iter().map(|(word, _)| code(word)).collect::<Vec<_>>().join(", ")

@@ -9,8 +9,8 @@ use crate::web::dom::signal::State;
 use crate::web::state::{PageState, use_page};
 use crate::web::widgets::field::bind_value;
 use crate::web::widgets::slider::bind_slider;
+use explainer::SettingSpec;
 use explainer::settings::{Interpretation, Suggestion};
-use explainer::{SettingSpec, grouped};
 use leptos::html;
 use leptos::prelude::*;
 
@@ -66,7 +66,7 @@ pub fn NumberControls(
             scrolling.start(0, move || browser::scroll_to_show(&note));
         }
     };
-    bind_value(field, move || grouped(shown.get()), interpret);
+    bind_value(field, move || spec.number(shown.get()), interpret);
 
     // The last input, if it was into this field and has a message that still applies.
     let noted = Memo::new(move |_| {
@@ -85,7 +85,7 @@ pub fn NumberControls(
     // A phone's numeric keyboard has no letters for a unit.
     let keyboard = if matches!(unit, "" | "%") { "numeric" } else { "text" };
     let (_, largest) = spec.range();
-    let width = grouped(largest).len().max(LEAST_WIDTH);
+    let width = spec.number(largest).len().max(LEAST_WIDTH);
     view! {
         <span class="field">
             <input

@@ -200,7 +200,7 @@ fn setting_target(
     } else if (min, max) == spec.range() {
         Some(spec.key.into())
     } else {
-        Some(format!("{}={min}..{max}", spec.key))
+        Some(format!("{}={}..{}", spec.key, spec.write(min), spec.write(max)))
     }
 }
 
@@ -223,5 +223,6 @@ pub(super) fn slider_range(
     }
     let low = if value <= FEWEST_POSITIONS { min } else { spec.clamp(value / RANGE_FACTOR) };
     let high = spec.clamp(value.saturating_mul(RANGE_FACTOR).max(FEWEST_POSITIONS));
-    (low, high)
+    let whole_low = if low > spec.scale() { low - low % spec.scale() } else { low };
+    (whole_low, high)
 }

@@ -157,9 +157,14 @@ impl Control {
             Kind::Number { unit, measure, .. } if !values.contains(',') => {
                 let Some((min, max)) = read_range(&spec, values) else {
                     let (least, most) = spec.range();
-                    return Err(format!("write a range within {least}..{most}"));
+                    return Err(format!(
+                        "write a range within {}..{}",
+                        spec.write(least),
+                        spec.write(most)
+                    ));
                 };
-                let kind = Kind::linear(min, max).with_unit(unit).measuring(measure);
+                // A linear slider stops only at whole numbers.
+                let kind = Kind::Number { min, max, log: min % spec.scale() != 0, unit, measure };
                 Ok(Input::Slider { index, spec: SettingSpec { kind, ..spec } })
             }
             _ => {

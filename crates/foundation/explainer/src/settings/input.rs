@@ -78,7 +78,7 @@ impl SettingSpec {
     /// explanation.
     fn is_written_plainly(&self, value: i64, text: &str) -> bool {
         let number = text.strip_suffix(self.unit()).unwrap_or(text).trim_end();
-        number == value.to_string() || number == crate::grouped(value)
+        number == self.write(value) || number == self.number(value)
     }
 
     /// Reads a number from a link, as `SettingSpec::read` describes. A link cannot ask back, so the
@@ -94,10 +94,10 @@ impl SettingSpec {
 
         let mut message = self.describe(&outcome, text);
         if let Some(nearest) = nearest {
-            message += &format!(", so it is set to {nearest}");
+            message += &format!(", so it is set to {}", self.write(nearest));
         }
         for Suggestion { value, label } in suggestions {
-            message += &format!("; for {label}, write {}={value}", self.key);
+            message += &format!("; for {label}, write {}={}", self.key, self.write(value));
         }
         Err((nearest, message))
     }
@@ -111,11 +111,16 @@ impl SettingSpec {
         Some(self.describe(&outcome, text))
     }
 
+    /// The value of a text that has only an integer, even if it is out of range.
+    pub(crate) fn plain_integer(&self, text: &str) -> Option<i64> {
+        Some(text.parse::<i64>().ok()?.saturating_mul(self.scale()))
+    }
+
     /// The outcome, and all plausible readings that the setting can take.
     fn interpret(&self, text: &str) -> (Outcome, Vec<Suggestion>) {
         let mut readings = Vec::new();
         // The page's own links have plain integers.
-        if let Ok(value) = text.parse()
+        if let Some(value) = self.plain_integer(text)
             && self.is_in_range(value)
         {
             return (Outcome::Exact(value), readings);
@@ -134,8 +139,9 @@ impl SettingSpec {
             return (Outcome::Unreadable(cause), readings);
         }
 
+        let bare_number = number / self.scale() as f64;
         let second_reading =
-            second_reading(&parser, &amount, text).filter(|second| *second != number);
+            second_reading(&parser, &amount, bare_number, text).filter(|second| *second != number);
         for other in [second_reading, amount.number.alternative].into_iter().flatten() {
             self.suggest(&mut readings, other, "");
         }
@@ -145,7 +151,7 @@ impl SettingSpec {
             Some(value) => {
                 let has_valid_second_reading =
                     second_reading.is_some_and(|second| self.as_valid_value(second).is_some());
-                if !has_valid_second_reading && !looks_like_thousands(text, value) {
+                if !has_valid_second_reading && !looks_like_thousands(text, value / self.scale()) {
                     return (Outcome::Exact(value), readings);
                 }
                 Outcome::Ambiguous
@@ -153,7 +159,7 @@ impl SettingSpec {
             None => self.interpret_fraction(&parser, &amount),
         };
         if amount.unit.is_none() {
-            self.suggest_configuration_units(&mut readings, number, parser.unit, text);
+            self.suggest_configuration_units(&mut readings, bare_number, parser.unit, text);
         }
         (outcome, readings)
     }
@@ -211,8 +217,10 @@ impl SettingSpec {
     /// The message that says how `text` was read, or why it was not accepted.
     fn describe(&self, outcome: &Outcome, text: &str) -> String {
         let (min, max) = self.range();
+        let [min, max] = [min, max].map(|value| self.write(value));
         let of_unit = match self.unit() {
             "s" => " of seconds",
+            "ms" if self.scale() > 1 => " of microseconds (50us) or milliseconds (150)",
             "ms" => " of milliseconds",
             _ => "",
         };
@@ -226,7 +234,8 @@ impl SettingSpec {
                 format!("this is {}, but must be from {min} to {max}", self.show(*value))
             }
             Outcome::Fraction(number) if !is_plain => {
-                let fraction = self.with_unit(&decimal::trimmed(*number, SHOWN_DECIMALS));
+                let bare_number = number / self.scale() as f64;
+                let fraction = self.with_unit(&decimal::trimmed(bare_number, SHOWN_DECIMALS));
                 format!("this is {fraction}; {advice}")
             }
             Outcome::Ambiguous => "this can be read in two ways".into(),
@@ -248,10 +257,9 @@ fn looks_like_thousands(text: &str, value: i64) -> bool {
     value != 0 && (has_zeros_after_point || has_zeros_after_comma)
 }
 
-/// A reading that is as plausible as the literal one, in the setting's unit.
-fn second_reading(parser: &AmountParser, amount: &Amount, text: &str) -> Option<f64> {
-    let number = amount.number.value;
-
+/// A reading that is as plausible as the literal one, in the setting's unit. `number` is the amount
+/// as it would be written without a unit.
+fn second_reading(parser: &AmountParser, amount: &Amount, number: f64, text: &str) -> Option<f64> {
     // `0.25` may mean 25%.
     let is_bare_decimal = amount.unit.is_none() && text.contains(['.', ',']);
     let may_be_share = parser.unit == Unit::PERCENT && number <= 1.0;

@@ -31,6 +31,8 @@ pub enum Measure {
     AsShown,
     Bits,
     Days,
+    /// A duration that is kept in microseconds. A bare number means milliseconds: `150`, `50us`.
+    Microseconds,
     PerMillisecond,
     PerSecond,
     PerMinute,
@@ -73,6 +75,7 @@ impl AmountParser {
             Measure::AsShown => unit_of(spec.unit()).unwrap_or(Unit::ONE),
             Measure::Bits => Unit::BIT,
             Measure::Days => Unit::DAY,
+            Measure::Microseconds => Unit::MICROSECOND,
             Measure::PerMillisecond => Unit::ONE.per(Unit::MILLISECOND),
             Measure::PerSecond => Unit::PER_SECOND,
             Measure::PerMinute => Unit::ONE.per(Unit::MINUTE),
@@ -141,7 +144,7 @@ impl AmountParser {
 
     /// The unit that the user means, given the one that they wrote.
     fn intended_unit(&self, written: Option<Unit>) -> Unit {
-        let Some(written) = written else { return self.unit };
+        let Some(written) = written else { return self.unit.times(self.spec.scale() as f64) };
         if written.dimension == Dimension::DATA && self.unit.dimension == Dimension::BANDWIDTH {
             // People say “100 Mbit” for a bandwidth.
             written.per(Unit::SECOND)

@@ -168,10 +168,28 @@ impl SettingSpec {
         self
     }
 
+    /// The value that the bare number 1 stands for, in a link or a field.
+    pub fn scale(&self) -> i64 {
+        match self.kind {
+            Kind::Number { measure: Measure::Microseconds, .. } => 1_000,
+            _ => 1,
+        }
+    }
+
+    /// Formats the value of a number for a field, which has the unit beside it.
+    pub fn number(&self, value: i64) -> String {
+        let whole = crate::grouped(value / self.scale());
+        match value % self.scale() {
+            0 => whole,
+            thousandths => format!("{whole}.{thousandths:03}").trim_end_matches('0').into(),
+        }
+    }
+
     /// Formats `value` for a URL.
     pub fn write(&self, value: i64) -> String {
         match self.kind {
-            Kind::Number { .. } => value.to_string(),
+            Kind::Number { .. } if value % self.scale() != 0 => format!("{value}us"),
+            Kind::Number { .. } => (value / self.scale()).to_string(),
             Kind::Choice(options) => option_at(options, value).map_or("", |(word, _)| word).into(),
         }
     }
@@ -179,7 +197,8 @@ impl SettingSpec {
     /// Formats `value` for display.
     pub fn show(&self, value: i64) -> String {
         match self.kind {
-            Kind::Number { .. } => self.with_unit(&crate::grouped(value)),
+            Kind::Number { .. } if (1..self.scale()).contains(&value) => format!("{value} µs"),
+            Kind::Number { .. } => self.with_unit(&self.number(value)),
             Kind::Choice(options) => {
                 option_at(options, value).map_or("", |(_, label)| label).into()
             }
