@@ -67,7 +67,7 @@ const SCENARIOS: [BenchScenario; 14] = [
     scenario(
         "kafka",
         "500 × 100, 1,000/s",
-        "partitions=500&consumers=100&rate=1000&process=80",
+        "partitions=500&consumers=100&rate=1000&process=80&span=40",
         "crash(3)",
         12_000_000,
     ),
@@ -109,6 +109,7 @@ pub fn run(runner: &mut BenchRunner) {
         random_seeks(runner, &mut *player, scenario);
     }
     seeks_in_ten_minutes(runner);
+    large_kafka(runner);
     studies(runner);
 }
 
@@ -186,6 +187,25 @@ fn random_seeks(runner: &mut BenchRunner, player: &mut dyn Player, scenario: &Be
         times.push(runner.ms(|| player.seek(to)));
     }
     scenario.report(runner, "longest of 100 seeks", longest(&times));
+}
+
+/// Ten minutes of Kafka with a crash and a rolling deploy: at a million records a second, and at a
+/// tenth and a hundredth of that size.
+fn large_kafka(runner: &mut BenchRunner) {
+    let Some(entry) = runner.entry("kafka") else { return };
+    const SIZES: [(&str, &str); 3] = [
+        ("5 × 2, 10,000/s", "rate=10000&partitions=5&consumers=2"),
+        ("50 × 10, 100,000/s", "rate=100000&partitions=50&consumers=10"),
+        ("500 × 100, 1,000,000/s", "rate=1000000&partitions=500&consumers=100"),
+    ];
+    const REST: &str = "process=50us&keys=0&batch=500&net=1&span=600&do=20s:crash(2);80s:deploy";
+    for (name, size) in SIZES {
+        let (link, _) = link::parse(&format!("#/kafka?{size}&{REST}"));
+        let scenario = scenario("kafka", name, size, "", 0);
+        let opening_ms = runner.median(|| (entry.open)(&link));
+        scenario.report(runner, "open ten minutes", opening_ms);
+        random_seeks(runner, &mut *(entry.open)(&link).0, &scenario);
+    }
 }
 
 /// Measures the computations behind the quorum explainer's charts, which take longer than a frame.

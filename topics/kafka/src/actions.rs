@@ -6,7 +6,7 @@
 //! picture.
 
 use crate::names::broker_name;
-use crate::settings::{Action, Setting};
+use crate::settings::{Action, MAX_RATE, Setting};
 use crate::subjects;
 use crate::system::cluster::{ClusterMessage, Disk};
 use crate::system::consumer::{Consumer, ConsumerMessage};
@@ -23,8 +23,6 @@ use sim::{Micros, SECOND};
 /// The longest time, in seconds, for which a user can make a consumer hang or delay the processing
 /// of a record.
 const MAX_SECONDS: u32 = 10_800;
-/// The highest number of records per second.
-const MAX_RATE: u32 = 5_000;
 /// An error about an unknown topic lists up to this many existing ones.
 const MAX_LISTED_TOPICS: usize = 8;
 
@@ -119,6 +117,8 @@ impl World {
             Action::Repair(number) => self.repair_broker(self.broker_numbered(*number)?),
             Action::Wipe(number) => self.wipe_disk(self.broker_numbered(*number)?),
             Action::Replace(number) => self.replace_disk(self.broker_numbered(*number)?),
+            Action::FailZone(zone) => self.fail_zone(*zone),
+            Action::RepairZone(zone) => self.repair_zone(*zone),
             Action::Hot(percent) => self.set_hot_key_share(*percent),
             Action::Rate(rate) => self.set_rate(*rate),
         }
@@ -399,9 +399,8 @@ impl World {
 
     fn set_rate(&mut self, rate: u32) -> Result<(), String> {
         if rate > MAX_RATE {
-            return Err(format!(
-                "{rate} records per second are too many: write {MAX_RATE} at most"
-            ));
+            let [rate, limit] = [rate, MAX_RATE].map(|number| grouped(number.into()));
+            return Err(format!("{rate} records per second are too many: write {limit} at most"));
         }
         if self.system.producers.rate == 0 && rate > 0 {
             self.observe().record_resumed_traffic();

@@ -1,7 +1,7 @@
-//! Runs the same records and actions three times, to show them side by side: under each rebalance
-//! protocol, or with each kind of deploy.
+//! Runs the same records and actions several times, to show them side by side: under each
+//! rebalance protocol, or with each kind of deploy.
 //!
-//! The user's own run usually is one of the three *variants*. It keeps the others in
+//! The user's own run usually is one of the *variants*. It keeps the others in
 //! `World::compared_runs`, and passes time and actions on to them.
 
 use crate::deploy::Deploy;
@@ -20,7 +20,8 @@ pub struct Variant {
     pub name: &'static str,
     /// A few words that say what the name means, if it needs them.
     pub meaning: &'static str,
-    /// The keys of the readouts with its longest pause, and with the sum of its pauses.
+    /// The keys of the readouts with its longest pause, and with the sum of its pauses or, where
+    /// lags are compared, its peak lag.
     pub readouts: [&'static str; 2],
     change: Change,
 }
@@ -33,6 +34,10 @@ enum Change {
         surge: bool,
         static_membership: bool,
     },
+    /// The protocol of this assignor, with dynamic members.
+    Dynamic(AssignorChoice),
+    /// Static members, with the user's assignor.
+    Static,
 }
 
 const PROTOCOLS: &[Variant] = &[
@@ -77,6 +82,33 @@ const DEPLOYS: &[Variant] = &[
     },
 ];
 
+const LAGS: &[Variant] = &[
+    Variant {
+        name: "Eager",
+        meaning: "all partitions pause in each rebalance",
+        readouts: ["longest-eager", "peak-eager"],
+        change: Change::Dynamic(AssignorChoice::Range),
+    },
+    Variant {
+        name: "Cooperative",
+        meaning: "members do not commit while they rejoin",
+        readouts: ["longest-cooperative", "peak-cooperative"],
+        change: Change::Dynamic(AssignorChoice::CooperativeSticky),
+    },
+    Variant {
+        name: "KIP-848",
+        meaning: "only partitions that move pause",
+        readouts: ["longest-848", "peak-848"],
+        change: Change::Dynamic(AssignorChoice::Uniform),
+    },
+    Variant {
+        name: "Static",
+        meaning: "a member’s partitions wait for its restart",
+        readouts: ["longest-static", "peak-static"],
+        change: Change::Static,
+    },
+];
+
 fn protocol(assignor: AssignorChoice) -> Protocol {
     Assignor::from(assignor).protocol()
 }
@@ -89,6 +121,10 @@ impl Variant {
             Change::Deploy { surge, static_membership } => {
                 surge == settings.surge && static_membership == settings.static_membership
             }
+            Change::Dynamic(assignor) => {
+                protocol(assignor) == protocol(settings.assignor) && !settings.static_membership
+            }
+            Change::Static => settings.static_membership,
         }
     }
 
@@ -98,6 +134,10 @@ impl Variant {
             Change::Deploy { surge, static_membership } => {
                 Settings { surge, static_membership, ..settings.for_single_run() }
             }
+            Change::Dynamic(assignor) => {
+                Settings { assignor, static_membership: false, ..settings.for_single_run() }
+            }
+            Change::Static => Settings { static_membership: true, ..settings.for_single_run() },
         }
     }
 }
@@ -108,6 +148,7 @@ impl World {
             SideBySide::Off => &[],
             SideBySide::Protocols => PROTOCOLS,
             SideBySide::Deploys => DEPLOYS,
+            SideBySide::Lags => LAGS,
         }
     }
 

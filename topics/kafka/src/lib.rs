@@ -32,6 +32,7 @@ mod traffic;
 mod types;
 mod wording;
 mod world;
+mod zones;
 
 pub use import::Data;
 pub use observer::messages::{MessageKind, Place};
@@ -115,8 +116,11 @@ impl Explainer for World {
              milliseconds take tens or hundreds.",
             "Producers send each record by itself, and not in batches (linger.ms is 0 here; Kafka \
              4’s default is 5 ms).",
-            "Producers stop after the production time, or after 40,000 records. The run goes on \
-             without traffic.",
+            "Producers stop after the production time. The run goes on without traffic.",
+            "In a large run, one entry of a log stands for many records, which arrive together. \
+             Lag, repeats and losses can then be off by one entry for each partition. The size of \
+             a fetch sets no limit there, and neither does the network’s bandwidth.",
+            "Repeats and skips are not counted for the records of a pasted backlog.",
             "Consumers fetch only from leaders, and never from a closer replica.",
             "A commit is kept by the coordinator at once; in Kafka it is a record of \
              __consumer_offsets that has to be replicated first, so commits fail while that topic \
@@ -176,6 +180,11 @@ impl Explainer for World {
             Correction {
                 what: "consumers fetch ahead, join and commit as Kafka’s Java client does",
                 touches: &[],
+            },
+            Correction {
+                what: "producers no longer stop after 40,000 records",
+                // No link below both numbers has reached that limit.
+                touches: &["rate>60", "span>600"],
             },
         ],
     };

@@ -10,11 +10,13 @@ mod derived;
 pub use choices::*;
 
 use crate::client::Client;
+use explainer::settings::Measure;
 use explainer::{Assignment, Kind, Millis, Percent, RealDefaults, RealName, Seconds, SettingRules};
 use serde::{Deserialize, Serialize};
+use sim::Micros;
 
-/// The maximum number of records per run. Simulating this many takes about a second.
-pub const MAX_RECORDS: usize = 40_000;
+/// The highest number of records per second.
+pub const MAX_RATE: u32 = 2_000_000;
 
 /// The user's actions. They identify consumers and brokers by 1-based number, and topics by name.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -55,6 +57,10 @@ pub enum Action {
     /// one.
     Wipe(u32),
     Replace(u32),
+    /// Crashes the brokers and consumers of zone 1, 2 or 3: every third, from that number on.
+    /// `RepairZone` starts them again.
+    FailZone(u32),
+    RepairZone(u32),
 }
 
 impl explainer::LinkAction for Action {}
@@ -95,13 +101,15 @@ explainer::settings! {
         /// default: latest.
         #[setting("reset", "Offset reset")]
         reset: OffsetReset = OffsetReset::Earliest,
-        /// How many records the producers append per second, in total. Records arrive at random
-        /// moments.
-        #[setting("rate", "Records produced", Kind::log(1, 5_000).with_unit("/s"))]
+        /// How many records the producers append per second, in total. Single records arrive at
+        /// random moments. Above 5,000 a second, or after 40,000 records, they come in batches.
+        #[setting("rate", "Records produced", Kind::log(1, MAX_RATE as i64).with_unit("/s"))]
         rate: u32 = 12,
-        /// How long a consumer works on one record, on average.
-        #[setting("process", "Processing time per record", Kind::log(1, 3_600_000))]
-        processing_time: Millis = 150,
+        /// How long a consumer works on one record, on average. For less than a millisecond, write
+        /// 50us or 0.05.
+        #[setting("process", "Processing time per record",
+            Kind::log(1, 3_600_000_000).with_unit("ms").measuring(Measure::Microseconds))]
+        processing_time: Micros = 150_000,
         /// When a consumer saves how far it has read: automatically every few seconds, after each
         /// batch, before it processes a batch, in one transaction with the batch’s results, or
         /// every few seconds up to the last record that it has processed.
@@ -206,7 +214,7 @@ explainer::settings! {
         /// without a heartbeat. Kafka’s default: 9 s (9000 ms).
         #[setting("detect", "Broker session timeout", Kind::linear(1, 60))]
         broker_session_timeout: Seconds = 9,
-        /// How long producers append records. A run has 40,000 records at most.
+        /// How long producers append records.
         #[setting("span", "Production time", Kind::log(5, 3_600))]
         production_time: Seconds = 60,
         /// How often clients refresh their metadata to discover new partitions. Kafka’s default:
@@ -218,9 +226,10 @@ explainer::settings! {
         /// consumers still have to join.
         #[setting("begin", "Group at the start")]
         initial_group: InitialGroup = InitialGroup::Running,
-        /// Runs the same records and actions three times: with the eager protocol, the cooperative
-        /// one and KIP-848; or with a rolling deploy, a surge deploy and static members. Events and
-        /// checks are those of your own settings.
+        /// Runs the same records and actions several times: with the eager protocol, the
+        /// cooperative one and KIP-848; with a rolling deploy, a surge deploy and static members;
+        /// or, to compare their lag, with the three protocols and static members. Events and checks
+        /// are those of your own settings.
         #[setting("beside", "Side by side")]
         side_by_side: SideBySide = SideBySide::Off,
         /// Whether producers use a partitioner of their own, which deals the keys out to the
@@ -237,6 +246,10 @@ explainer::settings! {
         /// processing thread, commit only finished work.
         #[setting("revoke-commit", "Commit on revocation")]
         commits_on_revocation: bool = false,
+        /// To be quick, a large run lets one entry of a log stand for many records. This is the
+        /// least number. Raise it in a small run to see how far that changes the results.
+        #[setting("entry", "Records per log entry", Kind::log(1, 10_000))]
+        least_entry_size: u32 = 1,
     }
 }
 
@@ -276,6 +289,7 @@ impl SettingRules for Settings {
         Setting::SpreadsKeysEvenly,
         Setting::ClientIds,
         Setting::CommitsOnRevocation,
+        Setting::LeastEntrySize,
     ];
 
     fn versus() -> Vec<Assignment> {
@@ -320,7 +334,7 @@ impl SettingRules for Settings {
             Setting::NetworkLatency.to(1),
             Setting::Keys.to(1_000),
             Setting::Rate.to(100),
-            Setting::ProcessingTime.to(5),
+            Setting::ProcessingTime.to(5 * sim::MS),
         ]);
         RealDefaults::new(self.client.release(), values).without_default_for(&[
             Setting::Client,
@@ -339,6 +353,7 @@ impl SettingRules for Settings {
             Setting::ProductionTime,
             Setting::InitialGroup,
             Setting::SideBySide,
+            Setting::LeastEntrySize,
         ])
     }
 

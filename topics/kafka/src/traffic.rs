@@ -4,8 +4,7 @@
 //! reading delays no record. The lag and the delays then look better than a real system's would, so
 //! the page warns of these cases.
 
-use crate::settings::{MAX_RECORDS, Setting, Settings};
-use crate::wording::secs;
+use crate::settings::{Setting, Settings};
 use crate::world::World;
 use explainer::words::{count, duration, number, quantity};
 use sim::{MS, Micros, SECOND};
@@ -55,21 +54,27 @@ impl Overload {
 }
 
 impl Settings {
-    /// Compares a rate with what this many consumers handle if each has a partition, and gets only
-    /// full batches. `None` if they keep up, or if there are none.
+    /// The records that this many consumers handle in a second, if each has a partition, and gets
+    /// only full batches.
+    pub fn capacity(&self, readers: usize) -> f64 {
+        self.throughput(readers, self.full_batch_time() + self.commit_wait())
+    }
+
+    fn throughput(&self, readers: usize, batch_time: Micros) -> f64 {
+        (readers * self.max_poll_records) as f64 * SECOND as f64 / batch_time as f64
+    }
+
+    /// Compares a rate with the `capacity` of this many consumers. `None` if they keep up, or if
+    /// there are none.
     pub fn overload(&self, rate: u32, readers: usize) -> Option<Overload> {
         let work_time = self.full_batch_time();
-        let waits_for_commits = self.processes_in_poll_loop() && !self.commit.has_timer();
-        let commit_time = if waits_for_commits { 2 * self.latency() } else { 0 };
-        let records_per_second = |batch_time: Micros| {
-            (readers * self.max_poll_records) as f64 * SECOND as f64 / batch_time as f64
-        };
-        let capacity = records_per_second(work_time + commit_time);
+        let commit_time = self.commit_wait();
+        let capacity = self.capacity(readers);
         if readers == 0 || f64::from(rate) <= capacity {
             return None;
         }
 
-        let keeps_up_without_commits = records_per_second(work_time) > f64::from(rate);
+        let keeps_up_without_commits = self.throughput(readers, work_time) > f64::from(rate);
         let round_trip = if commit_time > work_time || keeps_up_without_commits {
             Some(RoundTrip { time: commit_time, batch_size: self.max_poll_records })
         } else {
@@ -80,8 +85,7 @@ impl Settings {
 
     /// Warnings about the load, each with the setting beside which the page shows it.
     pub(super) fn traffic_caveats(&self) -> Vec<(Setting, String)> {
-        let caveats =
-            [self.poll_interval_caveat(), self.overload_caveat(), self.record_limit_caveat()];
+        let caveats = [self.poll_interval_caveat(), self.overload_caveat()];
         caveats.into_iter().flatten().collect()
     }
 
@@ -130,38 +134,13 @@ impl Settings {
         );
         Some((Setting::MaxPollRecords, warning))
     }
-
-    fn record_limit_caveat(&self) -> Option<(Setting, String)> {
-        if self.production_duration() >= self.production_time.micros() {
-            return None;
-        }
-        let actual = secs(self.production_duration());
-        let requested = number(self.production_time.0);
-        let limit = number(MAX_RECORDS);
-        let warning = format!(
-            "Producers stop after {actual}, not after the production time of {requested} s, \
-             because a run has at most {limit} records. For longer traffic, lower the rate."
-        );
-        Some((Setting::ProductionTime, warning))
-    }
 }
 
 impl World {
     /// When the producers stopped, if they have.
     pub fn producers_stopped(&self) -> Option<Micros> {
-        // By chance, they may reach the limit of records before the planned time.
-        let end = match self.observer.fates.get(MAX_RECORDS - 1) {
-            Some(last_record) => last_record.made,
-            None => self.system.producers.until,
-        };
+        let end = self.settings().production_time.micros();
         if end < self.now { Some(end) } else { None }
-    }
-
-    /// Whether the producers have stopped at the limit of `MAX_RECORDS`, before the production time
-    /// was over.
-    pub fn is_cut_short(&self) -> bool {
-        self.producers_stopped().is_some()
-            && self.system.producers.until < self.settings().production_time.micros()
     }
 
     /// Whether a partition has been without a reader since the producers stopped.
@@ -170,13 +149,18 @@ impl World {
     }
 
     /// Whether the current group is too slow for the latest rate, even if the producers have
-    /// stopped. During a deploy, the group counts with its full size.
+    /// stopped.
     pub fn overload(&self) -> Option<Overload> {
+        self.settings().overload(self.system.producers.rate, self.reader_count())
+    }
+
+    /// How many consumers share the work. During a deploy, the group counts with its full size.
+    pub fn reader_count(&self) -> usize {
         let consumers = if self.deploy.is_under_way() {
             self.deploy.size as usize
         } else {
             self.shares().len()
         };
-        self.settings().overload(self.system.producers.rate, consumers.min(self.most_readers()))
+        consumers.min(self.most_readers())
     }
 }

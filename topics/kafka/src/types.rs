@@ -1,12 +1,13 @@
 //! The basic types that the simulated Kafka, its observer and the picture share.
 
 use sim::Micros;
+use std::ops::Range;
 use std::rc::Rc;
 
 pub use crate::group::types::TopicId;
 pub use crate::ids::{BrokerId, ConsumerId, PartitionId, ProducerId};
 
-/// Records are numbered from 0 in the order of their creation. Duplicates from a producer's retry
+/// Each `Record` is numbered, from 0 in the order of creation. Duplicates from a producer's retry
 /// have the same number.
 pub type RecordId = u32;
 /// The number of a key; 0 for a record without a key.
@@ -31,10 +32,15 @@ pub enum Role {
     DeadLetter,
 }
 
-/// A record in a log.
+/// An *entry* of a log: one record, or in a large run a batch of `count` records that stay together
+/// until a consumer fetches them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Record {
     pub id: RecordId,
+    pub count: u32,
+    /// The offset of the first record, once it is appended.
+    pub offset: u64,
+    /// For a batch, one of the keys that go to its partition.
     pub key: KeyId,
     /// Whether every attempt to process it fails.
     pub poison: bool,
@@ -48,10 +54,20 @@ impl Record {
     /// A placeholder for the older records of a group that the user has pasted, which are not
     /// known.
     pub const BEFORE_THE_RUN: Record =
-        Record { id: RecordId::MAX, key: 0, poison: false, at: 0, failed: 0 };
+        Record { id: RecordId::MAX, count: 1, offset: 0, key: 0, poison: false, at: 0, failed: 0 };
+
+    /// The offset after the last record.
+    pub fn end(&self) -> u64 {
+        self.offset + u64::from(self.count)
+    }
 }
 
-/// A record that a poll has handed to the application.
+/// The number of records in some entries.
+pub fn record_count<'a>(entries: impl IntoIterator<Item = &'a Record>) -> u64 {
+    entries.into_iter().map(|entry| u64::from(entry.count)).sum()
+}
+
+/// A record that a poll has handed to the application, or `count` consecutive ones of one entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct FetchedRecord {
     pub partition: PartitionId,
@@ -59,8 +75,28 @@ pub struct FetchedRecord {
     /// The record that was at `offset` when the consumer fetched it. After an unclean election, the
     /// log may have another record at that offset.
     pub record: RecordId,
+    /// How many records of the entry come before this one.
+    pub index: u32,
+    pub count: u32,
     pub key: KeyId,
     pub poison: bool,
+}
+
+impl FetchedRecord {
+    pub fn offsets(&self) -> Range<u64> {
+        self.offset..self.offset + u64::from(self.count)
+    }
+
+    /// The first `count` records, and the others.
+    pub fn split_at(self, count: u32) -> (FetchedRecord, FetchedRecord) {
+        let rest = FetchedRecord {
+            offset: self.offset + u64::from(count),
+            index: self.index + count,
+            count: self.count - count,
+            ..self
+        };
+        (FetchedRecord { count, ..self }, rest)
+    }
 }
 
 /// Which consumer has a partition, and whether it really reads it.

@@ -20,3 +20,12 @@ pub fn length(time: Micros) -> String {
         secs(time)
     }
 }
+
+/// The time for one record: “50 µs”, “1.5 ms” or “2.0 s”.
+pub fn per_record(time: Micros) -> String {
+    match time {
+        ..MS => format!("{time} µs"),
+        MS..SECOND => format!("{} ms", decimal::trimmed(time as f64 / MS as f64, 3)),
+        SECOND.. => secs(time),
+    }
+}

@@ -4,7 +4,7 @@
 
 use crate::deploy::Deploy;
 use crate::measured::ScriptId;
-use crate::observer::history::{OwnershipEntry, PartitionHistory};
+use crate::observer::history::PartitionHistory;
 use crate::observer::records::RecordStatus;
 use crate::observer::{Observation, Observer};
 use crate::pasted_group::Data;
@@ -13,8 +13,9 @@ use crate::system::System;
 use crate::system::cluster::Partition;
 use crate::system::network::{Alarm, Message};
 use crate::system::report::Report;
-use crate::types::{ConsumerId, PartitionId, Record, TopicId};
+use crate::types::{ConsumerId, PartitionId, TopicId};
 use explainer::{Event, Names, Simulation};
+use sim::cow_vec::ChunkedVec;
 use sim::{MS, Micros, SECOND};
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
@@ -128,14 +129,18 @@ impl Simulation for World {
 
     /// Estimates the memory that a checkpoint of this state needs in addition to an `earlier` one.
     ///
-    /// Checkpoints share the old records. If those counted for each of them, a long run would keep
-    /// few checkpoints, and seek slowly.
+    /// The entries of the logs do not count: they have a limit of their own, and dropping a
+    /// checkpoint frees none of them.
     fn bytes(&self, earlier: &World) -> usize {
         let System { producers, consumers, net, coordinator, second_group, .. } = &self.system;
-        let Observer { messages, invariants, events, .. } = &self.observer;
+        let Observer { messages, invariants, captions, .. } = &self.observer;
         let counted_in_full =
-            (producers, consumers, net, coordinator, second_group, messages, invariants, events);
+            (producers, consumers, net, coordinator, second_group, messages, invariants);
         let mut bytes = sim::estimated_bytes(&counted_in_full);
+        if !Rc::ptr_eq(captions, &earlier.observer.captions) {
+            bytes += sim::estimated_bytes(captions);
+        }
+        bytes += copied_bytes(&self.observer.fates) + World::waiting_status_bytes(earlier);
 
         for id in self.cluster().partition_ids() {
             bytes += self.new_partition_bytes(id, earlier);
@@ -145,6 +150,11 @@ impl Simulation for World {
         }
         bytes
     }
+}
+
+/// What a list that has grown does not share with its clone: its pointers and its last chunk.
+fn copied_bytes<T, const CHUNK: usize>(list: &ChunkedVec<T, CHUNK>) -> usize {
+    list.len().div_ceil(CHUNK) * size_of::<Rc<T>>() + list.len().min(CHUNK) * size_of::<T>()
 }
 
 impl World {
@@ -168,24 +178,28 @@ impl World {
         }
     }
 
+    /// The memory for the statuses that were waiting at an `earlier` checkpoint. Their chunks are
+    /// copied as the records are processed, with those of their neighbours.
+    fn waiting_status_bytes(earlier: &World) -> usize {
+        let Observer { fates, stats, .. } = &earlier.observer;
+        let waiting = fates.len().saturating_sub(stats.delays.len());
+        waiting * size_of::<RecordStatus>()
+    }
+
     /// The memory of a partition and its history that is not shared with an `earlier` checkpoint.
     fn new_partition_bytes(&self, id: PartitionId, earlier: &World) -> usize {
-        /// An append to a log or an ownership history copies up to this many entries at its end.
-        const COPIED_ENTRIES: usize = 128;
+        /// What a replica takes in a partition's lists, with their allocations.
+        const REPLICA_BYTES: usize = 80;
 
         let Some(current) = self.partition(id) else { return 0 };
         let old = earlier.partition(id);
-        let mut bytes = size_of::<Partition>() + size_of::<PartitionHistory>();
-
-        let added = current.log.len().saturating_sub(old.map_or(0, |old| old.log.len()));
-        if added > 0 {
-            let copied = current.log.len().min(COPIED_ENTRIES);
-            bytes += (added + copied) * size_of::<Record>() + added * size_of::<RecordStatus>();
+        let mut bytes = 2 * size_of::<Rc<Partition>>();
+        if old.is_none_or(|old| !std::ptr::eq(old.partition, current.partition)) {
+            bytes += size_of::<Partition>() + current.replicas.len() * REPLICA_BYTES;
+            bytes += copied_bytes(&current.log);
         }
-
-        let history_length = current.history.holds.len();
-        if old.is_none_or(|old| old.history.holds.len() != history_length) {
-            bytes += history_length.min(COPIED_ENTRIES) * size_of::<OwnershipEntry>();
+        if old.is_none_or(|old| !std::ptr::eq(old.history, current.history)) {
+            bytes += size_of::<PartitionHistory>() + copied_bytes(&current.history.holds);
         }
         bytes
     }
@@ -240,11 +254,13 @@ impl World {
         }
     }
 
-    /// Records the group's lag for the charts, and repeats that as long as anything else happens.
+    /// Records the group's lag for the charts, and checks that the group recovers. It repeats that
+    /// as long as anything else happens.
     fn sample_lag(&mut self) {
         let at = self.system.net.now();
         let is_deploying = self.deploy.is_under_way();
-        self.observe().sample_lag(is_deploying);
+        self.observe().check_recovery(is_deploying);
+        self.observe().sample_lag();
         if at < self.settled_without_sampling(at) {
             self.set_alarm(at + LAG_INTERVAL, Alarm::SampleLag);
         }

@@ -10,6 +10,7 @@ mod kafka_group;
 mod kafka_import;
 mod kafka_laws;
 mod kafka_trace;
+mod large_runs;
 mod lost_disks;
 mod offset_reset;
 mod operator;

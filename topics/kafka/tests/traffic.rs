@@ -5,7 +5,7 @@ use crate::picture::tests::world;
 use crate::settings::{Action, Setting};
 use crate::world::World;
 use explainer::{Readouts, SettingRules};
-use sim::{MS, SECOND};
+use sim::SECOND;
 
 fn label(run: &World, key: &str) -> String {
     run.readouts().into_iter().find(|readout| readout.key == key).expect(key).label
@@ -16,16 +16,12 @@ fn has_caveat(run: &World, setting: Setting) -> bool {
 }
 
 #[test]
-fn a_run_says_when_the_limit_on_records_has_stopped_the_producers() {
-    let run = world(&[QUICK_GROUP, &[("rate", "5000"), ("copies", "1")]].concat(), &[], 10.0);
+fn a_run_says_when_the_producers_have_stopped() {
+    let overloaded = [("rate", "5000"), ("copies", "1"), ("span", "6")];
+    let run = world(&[QUICK_GROUP, &overloaded].concat(), &[], 10.0);
 
-    let last = run.observer.fates.last().expect("a record").made;
-    let stopped = run.producers_stopped().expect("a stop");
-    assert!((last..last + 10 * MS).contains(&stopped) && stopped < 9 * SECOND);
-    assert!(
-        has_caveat(&run, Setting::ProductionTime)
-            && label(&run, "lag").contains("producers have stopped")
-    );
+    assert_eq!(run.producers_stopped(), Some(6 * SECOND));
+    assert!(label(&run, "lag").contains("producers have stopped"));
     let [stage, strip] = stage_and_strip(&run);
     assert!(
         stage.contains("only because producers stopped") && strip.contains("producers stopped"),

@@ -8,13 +8,12 @@ use crate::Settings;
 use crate::picture::what_if;
 use crate::system::{MAX_CONSUMERS, MAX_PARTITIONS};
 use crate::types::ConsumerId;
+use crate::wording::per_record;
 use draw::chart::{Cell, Chart, Heads, Plot};
 use draw::scene::Scene;
 use explainer::own_data::{Finding, judge};
 use explainer::words::{count, seconds};
-use explainer::{
-    ImportAnalysis, Millis, SettingRules, SettingSpec, SettingsSchema, Study, grouped,
-};
+use explainer::{ImportAnalysis, SettingRules, SettingSpec, SettingsSchema, Study, grouped};
 use sim::{Micros, digest};
 use std::rc::Rc;
 
@@ -143,11 +142,7 @@ impl Answer {
     /// Notes on the “what if” results: the settings used, and the costs that are not included.
     pub fn notes(&self) -> String {
         let settings = &self.settings;
-        let per_record = if settings.processing_time < Millis(1_000) {
-            format!("{} ms", settings.processing_time.0)
-        } else {
-            secs(settings.processing_time.micros())
-        };
+        let per_record = per_record(settings.processing_time);
         let mut out = format!(
             "Each is one run on invented traffic, and does not rank the protocols. Computed with \
              session.timeout {} s, metadata.max.age {} s, restarts of {} s and {per_record} per \

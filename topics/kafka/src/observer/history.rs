@@ -6,14 +6,17 @@
 use crate::system::consumer::Exception;
 use crate::types::{ConsumerId, FetchedRecord, Holder, Phase, RecordId};
 use sim::Micros;
-use sim::cow_vec::CowVec;
+use sim::cow_vec::{ChunkedVec, CowVec};
 use std::ops::Range;
 use std::rc::Rc;
+
+/// A checkpoint of the run copies up to this many elements at the end of each history.
+const HISTORY_CHUNK: usize = 16;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct PartitionHistory {
     /// Each change of its holder since its creation, or since time 0. The last is the present one.
-    pub holds: CowVec<OwnershipEntry>,
+    pub holds: ChunkedVec<OwnershipEntry, HISTORY_CHUNK>,
     /// Periods in which no leader served the partition. A period that is not over yet ends at
     /// `Micros::MAX`.
     pub leaderless: CowVec<(Micros, Micros)>,
@@ -31,7 +34,7 @@ pub struct OwnershipEntry {
 #[derive(Clone, Debug, Hash)]
 pub struct ConsumerHistory {
     /// Each phase with the time at which it began. The last one is the present phase.
-    pub phases: CowVec<(Micros, Phase)>,
+    pub phases: ChunkedVec<(Micros, Phase), HISTORY_CHUNK>,
     /// Whether it is down because it has closed properly.
     pub has_closed: bool,
     pub has_processed: bool,
@@ -122,7 +125,7 @@ impl PartitionHistory {
 
 impl Default for ConsumerHistory {
     fn default() -> ConsumerHistory {
-        let mut phases = CowVec::default();
+        let mut phases = ChunkedVec::default();
         phases.push((0, Phase::Down));
         ConsumerHistory {
             phases,

@@ -3,6 +3,7 @@
 //! The `check_…` methods decide whether an invariant is broken. The `flag_…` methods are called
 //! when that is known already. Both record the violation with a sentence that explains it.
 
+use super::ranges::Ranges;
 use super::{Observation, entry};
 use crate::group::types::Config;
 use crate::names::broker_name;
@@ -124,20 +125,22 @@ impl Observation<'_> {
         let from = partition.base.max(*passed);
         *passed = start.max(*passed);
 
-        let is_unprocessed = |offset: &u64| {
-            let status = partition
-                .record(*offset)
-                .and_then(|record| self.observer.fates.get(record.id as usize));
-            status
-                .is_some_and(|status| status.processed == 0 && !status.set_aside && !status.poison)
-        };
+        let mut skipped = Ranges::default();
+        let entries = partition.log.from(partition.index_of(from));
+        for entry in entries.take_while(|entry| entry.offset < start) {
+            self.observer.add_unprocessed(entry, &(from..start), &mut skipped);
+        }
+        if skipped.count() == 0 {
+            return;
+        }
+
         // A record that a running consumer has fetched may still be processed.
-        let mut skipped = (from..start)
-            .filter(is_unprocessed)
-            .filter(|offset| !self.is_fetched_unprocessed(id, *offset));
-        if let Some(first) = skipped.next() {
-            let records = 1 + skipped.count();
-            self.on_skip(who, id, first..start, records);
+        let fetched = self.system.consumers.iter().flat_map(|consumer| &consumer.unprocessed);
+        for fetched in fetched.filter(|fetched| fetched.partition == id) {
+            skipped.remove(fetched.offsets());
+        }
+        if let Some(first) = skipped.iter().next() {
+            self.on_skip(who, id, first.start..start, skipped.count());
         }
     }
 
@@ -146,14 +149,14 @@ impl Observation<'_> {
         who: ConsumerId,
         partition: PartitionId,
         offsets: Range<u64>,
-        records: usize,
+        records: u64,
     ) {
         let Range { start: first, end: start } = offsets;
         let name = self.naming().partition_name(partition);
         let skipped = if records == 1 {
             format!("the record at offset {first}")
         } else {
-            format!("{records} records from offset {first} on")
+            format!("{} from offset {first} on", count(records, "record"))
         };
 
         let (origin, cause) = if self.has_no_commit(partition) {
@@ -172,15 +175,8 @@ impl Observation<'_> {
             )
         });
 
-        self.observer.stats.skipped += records as u64;
+        self.observer.stats.skipped += records;
         self.caption_skipped(who, partition, first, records);
-    }
-
-    fn is_fetched_unprocessed(&self, partition: PartitionId, offset: u64) -> bool {
-        let is_this_record =
-            |record: &FetchedRecord| record.partition == partition && record.offset == offset;
-        let mut running = self.system.consumers.iter().filter(|consumer| consumer.is_running());
-        running.any(|consumer| consumer.unprocessed.iter().any(is_this_record))
     }
 
     /// The index of a topic, producer and key in `InvariantChecker::latest`.
@@ -319,7 +315,7 @@ impl Observation<'_> {
     }
 
     /// Checks that every partition is read again after the faults have ended.
-    pub(super) fn check_recovery(&mut self, is_deploying: bool) {
+    pub fn check_recovery(&mut self, is_deploying: bool) {
         let Some((unread_since, id)) = self.longest_unread_partition() else { return };
         if is_deploying || self.is_fault_pending() {
             self.observer.invariants.last_fault = self.at;
@@ -345,11 +341,10 @@ impl Observation<'_> {
             let mut consumers = self.system.consumers.iter();
             consumers.any(|consumer| consumer.is_running() && consumer.topics.contains(&topic))
         };
-        let unread = cluster.consumed_partitions().filter_map(|id| {
+        let lacks_reader = |id: &PartitionId| self.system.owners.holder(*id).reader().is_none();
+        let unread = cluster.consumed_partitions().filter(lacks_reader).filter_map(|id| {
             let hold = self.observer.partitions.get(id.index())?.holds.last()?;
-            let lacks_reader =
-                hold.holder.reader().is_none() && is_subscribed(cluster.partition(id).tp.topic);
-            if lacks_reader { Some((hold.from, id)) } else { None }
+            if is_subscribed(cluster.partition(id).tp.topic) { Some((hold.from, id)) } else { None }
         });
         unread.min()
     }

@@ -24,7 +24,7 @@ pub struct Batch {
     pub start: u64,
     /// The offset after the last record.
     pub end: u64,
-    pub records: usize,
+    pub records: u64,
     first_record: RecordId,
     /// Whether an earlier batch began with the same record, and was as long.
     pub is_repeat: bool,
@@ -69,7 +69,7 @@ impl Journal {
         who: ConsumerId,
         first: FetchedRecord,
         end: u64,
-        records: usize,
+        records: u64,
     ) {
         if self.has_all_batches() {
             let is_repeat = self

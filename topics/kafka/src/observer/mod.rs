@@ -9,10 +9,13 @@ mod captions;
 pub mod history;
 pub mod invariants;
 pub mod journal;
+pub mod lag;
 pub mod messages;
 mod outages;
+mod ranges;
 pub mod rebalances;
 pub mod records;
+mod unprocessed;
 
 use crate::group::types::Error;
 use crate::names::Naming;
@@ -27,18 +30,17 @@ use explainer::{Event, impossible};
 use history::{ConsumerHistory, LatePoll, PartitionHistory};
 use invariants::InvariantChecker;
 use journal::Journal;
+use lag::LagHistory;
 use messages::{MessageKind, Place, SentMessage};
 use outages::Outage;
+use ranges::Ranges;
 use rebalances::{Baseline, Rebalance};
 use records::{ProducerHistory, RecordStatus, Stats};
 use sim::Micros;
-use sim::cow_vec::CowVec;
+use sim::cow_vec::{ChunkedVec, CowVec};
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-/// With more partitions than this, only the total lag is sampled, and not the lag of each
-/// partition.
-const MAX_LAG_CURVES: usize = 60;
 /// In a larger group, the routine events and the fetches of single consumers are not recorded.
 const MAX_SMALL_GROUP: usize = 12;
 
@@ -51,12 +53,15 @@ pub struct Observer {
     pub producers: Vec<ProducerHistory>,
     /// What has become of each record, indexed by `RecordId`.
     pub fates: CowVec<RecordStatus>,
+    /// The records that consumers have passed over within an entry. See `unprocessed`.
+    gaps: Rc<Ranges>,
     pub stats: Stats,
+    pub lag: LagHistory,
     pub invariants: InvariantChecker,
     /// Messages in flight, and the latest that have arrived.
     pub messages: VecDeque<Rc<SentMessage>>,
     /// The events with the model's ids, such as C1.
-    pub events: Rc<Vec<Event>>,
+    pub events: ChunkedVec<Event, 8>,
     /// The same events with the names that the reader sees.
     #[derive_where(skip)]
     pub captions: Rc<Vec<Event>>,
@@ -81,7 +86,7 @@ pub struct Observer {
     /// The brokers that are registered again, but not yet in sync with all leaders.
     returning: Vec<BrokerId>,
     /// With acks=0: how many records were sent to a dead broker, and are in no event yet.
-    never_arrived: u32,
+    never_arrived: u64,
 
     /// The time of the user's last action.
     pub last_action: Micros,
@@ -120,19 +125,19 @@ impl Observer {
         self.late_polls = CowVec::default();
         self.rebalances = CowVec::default();
         self.stats = Stats::default();
-        self.events = Rc::default();
+        self.events = ChunkedVec::default();
         self.captions = Rc::default();
         self.baseline.cause = None;
         self.baseline.since = 0;
 
         for partition in self.partitions.iter_mut().map(Rc::make_mut) {
             let holder = partition.holder();
-            partition.holds = CowVec::default();
+            partition.holds = ChunkedVec::default();
             partition.set_holder(0, holder);
         }
         for consumer in self.consumers.iter_mut().map(Rc::make_mut) {
             let present_phase = consumer.phases.last().copied();
-            consumer.phases = CowVec::default();
+            consumer.phases = ChunkedVec::default();
             if let Some((_, phase)) = present_phase {
                 consumer.phases.push((0, phase));
             }
@@ -178,21 +183,6 @@ impl<'a> Observation<'a> {
 
     pub fn record_resumed_traffic(&mut self) {
         self.observer.journal.producers_resumed = self.at;
-    }
-
-    /// Adds a sample to the lag charts. This periodic call also checks that the group recovers.
-    pub fn sample_lag(&mut self, is_deploying: bool) {
-        self.check_recovery(is_deploying);
-
-        let cluster = &self.system.cluster;
-        let capped = |lag: u64| lag.min(u64::from(u32::MAX)) as u32;
-        let lag_of = |id| {
-            if cluster.is_read(cluster.partition(id)) { capped(self.system.lag_of(id)) } else { 0 }
-        };
-        let curve_count =
-            if cluster.partitions.len() <= MAX_LAG_CURVES { cluster.partitions.len() } else { 0 };
-        self.observer.stats.lag.push((self.at, capped(self.system.lag())));
-        self.observer.stats.lags.push(PartitionId::all(curve_count).map(lag_of).collect());
     }
 
     /// Begins the histories of the partitions that have none.

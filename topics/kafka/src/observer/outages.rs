@@ -8,7 +8,7 @@ use super::invariants::LossCause;
 use super::{Observation, entry};
 use crate::system::cluster::Partition;
 use crate::system::report::ClusterReport;
-use crate::types::{BrokerId, PartitionId};
+use crate::types::{BrokerId, PartitionId, record_count};
 use explainer::Tone;
 use std::rc::Rc;
 
@@ -33,7 +33,7 @@ pub(super) struct Outage {
     /// The number of records that were counted as lost but have reappeared in a log.
     pub records_back: u64,
     /// The number of records that a returning broker has cut off.
-    pub cut_off: usize,
+    pub cut_off: u64,
     /// Partitions whose consumers had read past the end of the new leader's log.
     pub rewound: Vec<PartitionId>,
 }
@@ -86,7 +86,7 @@ impl Observation<'_> {
             ClusterReport::LogReplaced { partition, gone, gained } => {
                 if !gone.is_empty() {
                     let log_end = self.system.cluster.partition(partition).end();
-                    let fork = log_end - gained.len() as u64;
+                    let fork = log_end - record_count(gained.iter());
                     self.recheck_from(partition, fork);
                 }
                 self.count_lost(partition, &gone, &gained);

@@ -3,27 +3,33 @@
 
 use super::Observation;
 use super::invariants::LossCause;
-use crate::settings::MAX_RECORDS;
 use crate::system::consumer::{MAX_ATTEMPTS, Work};
 use crate::system::report::{Outcome, ProducerReport};
 use crate::types::*;
 use sim::cow_vec::CowVec;
 use sim::{MS, Micros, SECOND, order};
-use std::rc::Rc;
 
-/// A record's delivery and processing status, shared by all copies of the record.
+/// A pasted backlog can have millions of records, whose delays would fill the memory.
+const MAX_BACKLOG_DELAYS: usize = 40_000;
+
+/// The delivery and processing status of a record, or of a batch that is one entry of a log. All
+/// its copies share it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct RecordStatus {
+    /// The number of records.
+    pub count: u32,
+    /// How many of them lie before the furthest point to which a consumer has processed them.
+    pub reached: u32,
     /// Whether the producer considers the record written: it was acknowledged, or acks=0.
     pub acked: bool,
     /// Whether the producer gave the record up.
     pub given_up: bool,
-    /// How often a consumer finished processing the record.
+    /// How often a consumer finished processing the record, or the last one of a batch.
     pub processed: u16,
     /// Whether this is a poison record: every attempt to process it fails.
     pub poison: bool,
-    /// Whether the record was skipped, or went to the dead-letter topic.
-    pub set_aside: bool,
+    /// How many of the records have failed, and were skipped or went to the dead-letter topic.
+    pub set_aside: u32,
     /// Whether the record was acknowledged, but is in no readable log any more.
     pub lost: bool,
     /// The record's producer, topic and key, and when the record was made.
@@ -58,20 +64,14 @@ pub struct Stats {
     pub evictions: u32,
     /// The number of messages between members and the coordinator.
     pub group_messages: u64,
-    /// For each record, the time from its append to the end of its first processing, in ms.
+    /// For each entry's first record, the time from its append until it is first processed, in ms.
     pub delays: CowVec<u32>,
-    /// Samples of the group's total lag: the time of each sample, and the lag as a number of
-    /// records.
-    pub lag: CowVec<(Micros, u32)>,
-    /// The lag of each partition at the times in `lag`, by `PartitionId`; empty if there are too
-    /// many partitions.
-    pub lags: CowVec<Rc<[u32]>>,
 }
 
 #[derive(Clone, Copy, Debug, Default, Hash)]
 pub struct ProducerHistory {
     /// The number of records that it has made.
-    pub made: u32,
+    pub made: u64,
     /// Whether a refusal has got an event since the producer's latest acknowledgement. Further ones
     /// get none.
     pub(super) is_refused: bool,
@@ -82,8 +82,9 @@ pub struct ProducerHistory {
 impl Observation<'_> {
     pub(super) fn on_producer(&mut self, id: ProducerId, report: ProducerReport) {
         match report {
-            ProducerReport::Made { record: Record { key, poison, at, .. }, topic } => {
+            ProducerReport::Made { record: Record { count, key, poison, at, .. }, topic } => {
                 self.observer.fates.push(RecordStatus {
+                    count,
                     producer: id,
                     topic,
                     key,
@@ -91,8 +92,8 @@ impl Observation<'_> {
                     poison,
                     ..Default::default()
                 });
-                self.observer.stats.produced += 1;
-                self.producer(id).made += 1;
+                self.observer.stats.produced += u64::from(count);
+                self.producer(id).made += u64::from(count);
             }
             ProducerReport::Request { partition, record } => {
                 self.log_produce_request(id, partition, record)
@@ -102,8 +103,8 @@ impl Observation<'_> {
             }
             ProducerReport::SentUnconfirmed(record) => _ = self.count_written(record),
             ProducerReport::Acknowledged(record) => {
-                if let Some(made) = self.count_written(record) {
-                    self.observer.stats.ack_wait += self.at - made;
+                if let Some(RecordStatus { made, count, .. }) = self.count_written(record) {
+                    self.observer.stats.ack_wait += (self.at - made) * u64::from(count);
                 }
                 let producer = self.producer(id);
                 producer.is_refused = false;
@@ -118,7 +119,7 @@ impl Observation<'_> {
                     self.caption_too_few_in_sync(id, partition);
                 }
             }
-            ProducerReport::Retried => self.observer.stats.retries += 1,
+            ProducerReport::Retried(count) => self.observer.stats.retries += u64::from(count),
             ProducerReport::RetriesArrived { partition, copies, recognised } => {
                 self.observer.stats.copies += copies;
                 if copies > 0 {
@@ -147,32 +148,34 @@ impl Observation<'_> {
         self.observer.fates.get_mut(record as usize)
     }
 
-    /// Notes that the producer considers a record written. Returns when the record was made, or
-    /// `None` if it has been counted before.
-    fn count_written(&mut self, record: RecordId) -> Option<Micros> {
+    /// Notes that the producer considers a record written. Returns its status, or `None` if it has
+    /// been counted before.
+    fn count_written(&mut self, record: RecordId) -> Option<RecordStatus> {
         let status = self.status_of(record).filter(|status| !status.acked)?;
         status.acked = true;
-        let made = status.made;
-        self.observer.stats.acked += 1;
-        Some(made)
+        let status = *status;
+        self.observer.stats.acked += u64::from(status.count);
+        Some(status)
     }
 
-    /// Marks a record as lost if it has counted as written until now. Returns whether it has.
-    fn lose(&mut self, record: RecordId) -> bool {
+    /// Marks an entry as lost if it has counted as written until now. Returns how many records that
+    /// loses.
+    fn lose(&mut self, record: RecordId) -> u64 {
         let Some(status) = self.status_of(record).filter(|status| status.acked && !status.lost)
         else {
-            return false;
+            return 0;
         };
         status.lost = true;
-        self.observer.stats.lost += 1;
-        true
+        let count = u64::from(status.count);
+        self.observer.stats.lost += count;
+        count
     }
 
     fn count_never_arrived(&mut self, partition: PartitionId, records: &[RecordId]) {
-        let lost = records.iter().filter(|record| self.lose(**record)).count();
-        self.observer.never_arrived += lost as u32;
+        let lost: u64 = records.iter().map(|record| self.lose(*record)).sum();
+        self.observer.never_arrived += lost;
         if lost > 0 {
-            self.flag_lost(&[partition], lost as u64, LossCause::NeverArrived);
+            self.flag_lost(&[partition], lost, LossCause::NeverArrived);
         }
     }
 
@@ -187,13 +190,12 @@ impl Observation<'_> {
         for record in gained {
             if let Some(status) = self.status_of(record.id).filter(|status| status.lost) {
                 status.lost = false;
-                self.observer.stats.lost -= 1;
-                self.observer.outage.records_back += 1;
+                self.observer.stats.lost -= u64::from(record.count);
+                self.observer.outage.records_back += u64::from(record.count);
             }
         }
 
-        // A record that was cut off is not lost if the new log has another copy of it. The ids are
-        // paired with 0 because `order::sort`, which the download has anyway, sorts pairs.
+        // A record that was cut off is not lost if the new log has another copy of it.
         let may_have_copies = self.observer.stats.copies > 0 || !gained.is_empty();
         let mut kept = Vec::new();
         if !gone.is_empty() && may_have_copies {
@@ -204,8 +206,8 @@ impl Observation<'_> {
         let mut lost = 0;
         for record in gone {
             let is_kept = kept.binary_search(&record.id).is_ok();
-            if !is_kept && self.lose(record.id) {
-                lost += 1;
+            if !is_kept {
+                lost += self.lose(record.id);
             }
         }
         if lost > 0 {
@@ -236,39 +238,45 @@ impl Observation<'_> {
         let failed = work.failed.saturating_add(1);
         if to.is_none() || failed >= MAX_ATTEMPTS {
             if let Some(status) = self.status_of(work.fetched.record) {
-                status.set_aside = true;
+                status.set_aside = status.count.min(status.set_aside + work.fetched.count);
             }
-            self.observer.stats.set_aside += 1;
+            self.observer.stats.set_aside += u64::from(work.fetched.count);
         }
         self.caption_failed(who, work.fetched, failed, to);
     }
 
     pub(super) fn count_processed(&mut self, who: ConsumerId, work: Work) {
-        let mut before = RecordStatus::default();
-        if let Some(status) = self.status_of(work.fetched.record) {
-            before = *status;
-            status.processed = status.processed.saturating_add(1);
-        }
+        let fetched = work.fetched;
+        let new = self.observer.mark_processed(fetched);
         self.consumer(who).has_processed = true;
-        self.observer.stats.processed += 1;
-        if before.processed > 0 {
-            self.observer.stats.again += 1;
-            return self.on_repeat(who, work.fetched);
+        self.observer.stats.processed += u64::from(fetched.count);
+        if new < fetched.count {
+            self.observer.stats.again += u64::from(fetched.count - new);
+            return self.on_repeat(who, fetched);
         }
-
-        // A pasted backlog can have millions of records, whose delays would fill the memory.
-        let is_from_backlog = work.fetched.record == Record::BEFORE_THE_RUN.id;
-        if !is_from_backlog || self.observer.stats.delays.len() < MAX_RECORDS {
-            let delay = self.at.saturating_sub(work.appended.unwrap_or(before.made));
-            self.observer.stats.delays.push((delay / MS).min(u64::from(u32::MAX)) as u32);
+        if fetched.index == 0 {
+            self.record_delay(work);
         }
         self.check_order(who, work);
+    }
+
+    /// Notes how long the first record of `work` has taken.
+    fn record_delay(&mut self, work: Work) {
+        let made = match self.observer.fates.get(work.fetched.record as usize) {
+            Some(status) => status.made,
+            None if self.observer.stats.delays.len() < MAX_BACKLOG_DELAYS => 0,
+            None => return,
+        };
+        let later_records =
+            u64::from(work.fetched.count - 1) * self.system.settings.processing_time;
+        let delay = self.at.saturating_sub(work.appended.unwrap_or(made) + later_records);
+        self.observer.stats.delays.push((delay / MS).min(u64::from(u32::MAX)) as u32);
     }
 
     /// Repeats are merged into one event until the consumer goes a second without any.
     fn on_repeat(&mut self, who: ConsumerId, fetched: FetchedRecord) {
         let at = self.at;
-        let interval = SECOND + 2 * self.system.settings.processing_time.micros();
+        let interval = SECOND + 2 * self.system.settings.processing_time;
         let previous_repeat = self.consumer(who).last_repeat.replace(at);
         if previous_repeat.is_some_and(|previous| at < previous + interval) {
             return;
@@ -293,7 +301,7 @@ impl Observation<'_> {
         }
         let partition = self.system.cluster.partition(fetched.partition);
         let Some(record) = partition.record(fetched.offset) else { return false };
-        let position = fetched.offset.saturating_sub(partition.base) as usize;
+        let position = partition.index_of(fetched.offset);
         partition.log.iter().take(position).any(|earlier| earlier.id == record.id)
     }
 }

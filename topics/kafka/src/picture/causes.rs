@@ -17,7 +17,7 @@ use draw::scene::Token;
 use explainer::words::{count, duration, number};
 use sim::{Micros, SECOND};
 use sketch::sizes::{HAIRLINE, THICK, THIN};
-use sketch::{Em, Look, Place, Sketch, Style, Text, TimeScale, Track};
+use sketch::{Area, Em, Look, Place, Sketch, Style, Text, TimeScale, Track};
 use std::ops::Range;
 
 const NAMES_WIDTH: Em = Em(6.8);
@@ -27,6 +27,8 @@ const MOST_CONSUMERS: usize = 6;
 const MOST_PARTITION_LANES: usize = 4;
 /// Shorter batches delay no rebalance noticeably, and are left out.
 const LONG_BATCH: Micros = SECOND;
+/// The width of the mark at which a poll timer has run out.
+const TIMEOUT_MARK_PX: f32 = 4.0;
 
 impl Picture<'_> {
     pub(super) fn draw_causes(&self, sketch: &mut Sketch) {
@@ -221,6 +223,13 @@ impl Picture<'_> {
         draw_bar(sketch, lane, &(time.start..deadline), in_time, label.or(&size));
         let too_late = Text::new("too late").or("late");
         draw_bar(sketch, lane, &(deadline..time.end), Look::Solid(Token::Red), too_late);
+
+        // A batch that just uses up the limit is too late as well, but has no part beyond it.
+        if settings.client.has_poll_limit() && time.end >= limit {
+            let x = lane.x(limit);
+            let mark = Area { x: x - TIMEOUT_MARK_PX, w: TIMEOUT_MARK_PX, ..lane.plot };
+            sketch.rect(mark, 0.0, Style::filled(Token::Red));
+        }
     }
 
     /// The batches that kept a consumer from polling, each with its time.

@@ -1,5 +1,6 @@
-//! Draws partitions as a grid of tiles, if there are too many for a log each. A tile has the colour
-//! of the consumer that reads it, or a red outline if nobody does. A bar in it shows the lag.
+//! Draws partitions as a grid of tiles, if there are too many for a log each, or too many records. A
+//! tile has the colour of the consumer that reads it, or a red outline if nobody does. A bar in it
+//! shows the lag.
 
 use super::Picture;
 use crate::names::colour_of;
@@ -19,15 +20,30 @@ const MOST_NUMBERED_TILES: usize = 48;
 impl Picture<'_> {
     pub(super) fn draw_crowd(&self, sketch: &mut Sketch, area: Area) {
         let (heading, area) = area.split_top(LINE_HEIGHT * sketch.em + sketch.space.small);
-        let lags = self.rows.iter().map(|(_, partition)| partition.lag());
-        let highest_lag = lags.fold(SMALLEST_SCALE, u64::max);
-        let full_bar = highest_lag.checked_next_power_of_two().unwrap_or(highest_lag);
+        let full_bar = self.full_bar();
         let keyless = self.keyless();
 
         let title = Text::name(&count(self.rows.len(), "partition"));
         let legend = self.crowd_legend(full_bar, keyless.len());
         sketch.label(title.then(legend.optional()).optional(), Place::left_in(heading));
+        self.draw_tiles(sketch, area, full_bar, &keyless);
+    }
 
+    /// The lag that fills a tile.
+    pub(super) fn full_bar(&self) -> u64 {
+        let lags = self.rows.iter().map(|(_, partition)| partition.lag());
+        let highest_lag = lags.fold(SMALLEST_SCALE, u64::max);
+        highest_lag.checked_next_power_of_two().unwrap_or(highest_lag)
+    }
+
+    /// The `keyless` partitions get dashed outlines.
+    pub(super) fn draw_tiles(
+        &self,
+        sketch: &mut Sketch,
+        area: Area,
+        full_bar: u64,
+        keyless: &[PartitionId],
+    ) {
         let grid = area.packed(self.rows.len(), TILE_ASPECT, 0.0);
         let has_names = self.world.setup.is_pasted
             || self.world.cluster().topics.len() > 1

@@ -107,10 +107,10 @@ impl Log<'_> {
 }
 
 impl<'a> Picture<'a> {
-    /// One log for each partition, or none if they do not fit.
+    /// One log for each partition, or none if they do not fit, or have no single records to show.
     pub(super) fn logs(&self, sketch: &Sketch, area: Area) -> Vec<Log<'a>> {
         let row_height = area.h / self.rows.len().max(1) as f32;
-        if row_height < LOWEST_ROW * sketch.em {
+        if row_height < LOWEST_ROW * sketch.em || self.world.entry_size().is_some() {
             return Vec::new();
         }
 

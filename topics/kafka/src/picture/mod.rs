@@ -15,6 +15,7 @@ mod causes;
 mod consumers;
 mod coordinator;
 mod crowd;
+mod lag;
 mod lanes;
 mod log_layout;
 mod logs;
@@ -39,6 +40,7 @@ pub(super) mod tests;
 
 use crate::names::FIRST_GROUP;
 use crate::queries::PartitionView;
+use crate::settings::SideBySide;
 use crate::subjects::{self, SubjectKind, place_of};
 use crate::system::consumer::Consumer;
 use crate::system::inspect::GroupView;
@@ -125,6 +127,8 @@ enum Form {
     Cluster,
     /// The same run under several protocols or assignors.
     SideBySide,
+    /// The lag of such runs.
+    Lags,
     /// A few records, each of which can be followed.
     SingleRecords(Story),
     /// The partitions that an assignor deals to each consumer.
@@ -152,6 +156,7 @@ impl Form {
         match Form::CHOSEN_BY.iter().find(|(part, _)| view.parts.has(*part)) {
             Some((_, form)) => *form,
             None if world.compared_runs.is_empty() => Form::Cluster,
+            None if world.settings().side_by_side == SideBySide::Lags => Form::Lags,
             None => Form::SideBySide,
         }
     }
@@ -169,6 +174,7 @@ impl Drawing for World {
                 Picture::new(self, at, view).draw_story(&mut sketch, story)
             }
             Form::SideBySide => side_by_side::draw(&mut sketch, self, at, view),
+            Form::Lags => lag::draw_comparison(&mut sketch, self, at, view),
             Form::Assignment => Picture::new(self, at, view).draw_assignment(&mut sketch),
             Form::Reconciliation => Picture::new(self, at, view).draw_reconciliation(&mut sketch),
             Form::Causes => Picture::new(self, at, view).draw_causes(&mut sketch),
@@ -222,19 +228,24 @@ impl<'a> Picture<'a> {
         }
 
         let rows = self.rows.len().max(self.world.consumers().len()).max(2);
-        let [mechanism, note, strip, legend] = sketch.stage().rows(
+        let is_large = self.world.entry_size().is_some();
+        let [mechanism, note, lag, strip, legend] = sketch.stage().rows(
             sketch.space.medium,
             [
                 Track::rest()
                     .at_least(LOWEST_MECHANISM * sketch.em)
                     .at_most(HIGHEST_ROW * sketch.em * rows as f32),
                 sketch.note_row(2),
+                self.lag_panel_track(sketch).optional().only_if(is_large),
                 self.strip_track(sketch).optional().only_if(self.shows(Extra::Readers)),
                 sketch.lines(2).optional().only_if(self.shows(Extra::Legend)),
             ],
         );
 
         self.draw_mechanism(sketch, mechanism, note);
+        if !lag.is_empty() {
+            self.draw_lag_panel(sketch, lag);
+        }
         if !strip.is_empty() {
             self.draw_strip(sketch, strip);
         }

@@ -10,7 +10,7 @@ use super::logs::MOVE_IS_NEWS;
 use super::{Extra, Picture, held_since};
 use crate::names::SECOND_GROUP;
 use crate::queries::PartitionView;
-use crate::settings::{MAX_RECORDS, OffsetReset};
+use crate::settings::OffsetReset;
 use crate::system::consumer::Consumer;
 use crate::traffic::Overload;
 use crate::types::{ConsumerId, Holder, PartitionId, Phase};
@@ -201,7 +201,7 @@ impl Picture<'_> {
         }
 
         let slow = who.slow_record()?;
-        let longest_usual_time = 2 * settings.processing_time.micros();
+        let longest_usual_time = 2 * settings.processing_time;
         if slow.until - slow.from <= longest_usual_time {
             return None;
         }
@@ -291,12 +291,8 @@ impl Picture<'_> {
         if !runs.any(|run| run.has_paused_without_traffic()) {
             return None;
         }
-        let advice = if world.is_cut_short() {
-            format!("Producers stop at {} records: lower the rate.", number(MAX_RECORDS))
-        } else {
-            "Producers had stopped: raise “Production time”.".into()
-        };
-        note(&format!("Pauses after {end} met no traffic."), &advice, None)
+        let advice = "Producers had stopped: raise “Production time”.";
+        note(&format!("Pauses after {end} met no traffic."), advice, None)
     }
 
     /// Sums up a finished deploy, until another rebalance begins.

@@ -20,6 +20,7 @@ impl Picture<'_> {
             && (self.world.system.producers.all.len() == 1 || self.shows(Extra::CloseUp))
             && self.world.consumers().len() <= MOST_CONSUMERS
             && !needs_columns
+            && self.world.entry_size().is_none()
             && !self.has_second_group()
     }
 

@@ -25,8 +25,8 @@ impl Picture<'_> {
 
         let batch = duration(settings.full_batch_time());
         let limit = duration(settings.max_poll_interval.micros());
-        let long = format!("A full batch takes {batch}; max.poll.interval.ms allows {limit}.");
-        let short = format!("A full batch takes {batch}; the limit is {limit}.");
+        let long = format!("A full batch takes {batch}, but must take less than {limit}.");
+        let short = format!("A batch of {batch} is not under {limit}.");
         Some(Note::plain(note_text(&head, &long).or(&short)))
     }
 
@@ -52,7 +52,7 @@ impl Picture<'_> {
         let head = if world.observer.stats.lost > 0 {
             format!("The brokers have lost {}.", count(world.observer.stats.lost, "record"))
         } else if longest > 0 && !self.shows(Extra::Keys) {
-            let peak = world.observer.stats.lag.iter().map(|(_, lag)| *lag).max()?;
+            let peak = world.observer.lag.peak.lag;
             format!("Longest pause {}, peak lag {}.", length(longest), number(peak))
         } else {
             return None;

@@ -34,6 +34,11 @@ impl Picture<'_> {
             Action::Replace(broker) => {
                 return self.note_on_broker_action(*broker, "starts with an empty disk");
             }
+            Action::FailZone(zone) => {
+                let detail = "A third of the brokers and consumers are down.";
+                return note(&format!("Zone {zone} has failed."), detail, None);
+            }
+            Action::RepairZone(zone) => format!("Zone {zone} starts again."),
             Action::Subscribe(who, _) | Action::Unsubscribe(who, _) => {
                 format!("{}’s subscription changes.", self.consumer_name(consumer_numbered(*who)))
             }

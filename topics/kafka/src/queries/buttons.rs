@@ -10,6 +10,7 @@ use crate::system::consumer::Consumer;
 use crate::system::{MAX_CONSUMERS, MAX_PARTITIONS};
 use crate::types::*;
 use crate::world::World;
+use crate::zones::zone_of;
 use draw::scene::Subject;
 use explainer::ActionButton;
 use explainer::words::count;
@@ -89,6 +90,9 @@ impl World {
         if to_start.is_some() {
             list.add_for_consumer(to_stop, "leaves", Action::Leave, Some('l'));
         }
+        if self.entry_size().is_some() {
+            self.add_zone_button(list, BrokerId(0));
+        }
     }
 
     fn add_consumer_buttons(&self, list: &mut ButtonList, who: &Consumer) {
@@ -130,6 +134,18 @@ impl World {
         list.add(&label, action, Some(if state.up { 'f' } else { 'b' }));
         if state.disk != Disk::Lost {
             list.add(&format!("B{} loses its disk", id.number()), Action::Wipe(id.number()), None);
+        }
+        self.add_zone_button(list, id);
+    }
+
+    /// Adds the button that fails a broker's zone, or brings it back if that broker is down.
+    fn add_zone_button(&self, list: &mut ButtonList, id: BrokerId) {
+        let zone = zone_of(id.index());
+        let broker = self.cluster().broker(id);
+        if broker.up {
+            list.add(&format!("Zone {zone} fails"), Action::FailZone(zone), None);
+        } else if broker.disk != Disk::Lost {
+            list.add(&format!("Zone {zone} comes back"), Action::RepairZone(zone), None);
         }
     }
 

@@ -123,16 +123,19 @@ impl World {
             && cluster.partition(id).is_under_min_isr()
     }
 
-    /// The offset of the record that a partition's reader processes now or next. Without a reader,
-    /// it is the committed one.
     pub fn read_head(&self, id: PartitionId) -> u64 {
-        let Some(partition) = self.partition(id) else { return 0 };
-        let claim = partition.holder().owner().and_then(|who| self.consumer(who)?.claim(id));
-        let offset = match claim {
-            Some(claim) if claim.ready => claim.done,
-            _ => partition.done_to(),
-        };
-        offset.min(partition.end())
+        self.system.read_head(id)
+    }
+
+    /// The most records that an entry of a log stands for; `None` if each is a single record.
+    pub fn entry_size(&self) -> Option<u32> {
+        self.system.producers.batches.largest_size
+    }
+
+    /// Whether a crash may have lost records in transit, but no whole entry was in transit then.
+    pub fn may_miss_losses(&self) -> bool {
+        let has_broker_crashed = self.cluster().brokers.iter().any(|broker| broker.incarnation > 0);
+        self.entry_size().is_some() && self.settings().acks != Acks::All && has_broker_crashed
     }
 
     /// The number of records from a partition's read head to its end.

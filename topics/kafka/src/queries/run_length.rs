@@ -36,8 +36,7 @@ impl Settings {
         let until_reassigned = self.max_poll_interval.micros() + self.session_timeout.micros();
         if self.full_batch_time() > MAX_DRAIN {
             // The batch in hand may be small, so the next one counts, too.
-            let one_batch =
-                self.full_batch_time().min(until_reassigned + self.processing_time.micros());
+            let one_batch = self.full_batch_time().min(until_reassigned + self.processing_time);
             (2 * one_batch).min(MAX_BATCH_WAIT)
         } else if self.poison_share > Percent(0) && self.on_failure == OnFailure::Block {
             until_reassigned
@@ -51,7 +50,7 @@ impl World {
     /// Estimates when the run will be over, as seen at the time `now`. The periodic sampling of the
     /// lag does not count as activity.
     pub fn settled_without_sampling(&self, now: Micros) -> Micros {
-        let production_end = self.settings().production_duration();
+        let production_end = self.settings().production_time.micros();
         let deadlines = self.deadlines();
 
         // If no broker can store dead letters, consumers try to append them without end, so the run
@@ -82,7 +81,7 @@ impl World {
     }
 
     fn deadlines(&self) -> Deadlines {
-        let last_input = self.settings().production_duration().max(self.observer.last_action);
+        let last_input = self.settings().production_time.micros().max(self.observer.last_action);
         let for_group =
             last_input.max(self.observer.last_timer) + self.settings().batch_wait() + MAX_DRAIN;
         Deadlines { for_group, last: for_group.max(last_input + MAX_DRAIN + MAX_ROLLOUT) }
@@ -133,7 +132,9 @@ impl World {
         const REACTION: Micros = 2 * SECOND;
         let producers = &self.system.producers;
         let done_at = |(at, message): (Micros, &Message)| match message {
-            Message::Producers(ProducerMessage::Make(_)) => producers.until,
+            Message::Producers(ProducerMessage::Make(_) | ProducerMessage::MakeBatch) => {
+                producers.until
+            }
             Message::Producers(ProducerMessage::Retry(_) | ProducerMessage::RefreshMetadata(_)) => {
                 0
             }

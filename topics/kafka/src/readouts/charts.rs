@@ -28,17 +28,21 @@ fn secs(at: Micros) -> f64 {
 /// Charts the lag (uncommitted records): the total, plus a curve for each of the partitions that
 /// lag most.
 pub fn lag(world: &World) -> Chart {
-    let stats = &world.observer.stats;
-    let step = stats.lag.len().div_ceil(MAX_POINTS).max(1);
-    let points =
-        stats.lag.iter().step_by(step).map(|(at, lag)| (secs(*at), f64::from(*lag))).collect();
+    let history = &world.observer.lag;
+    let step = history.samples.len().div_ceil(MAX_POINTS).max(1);
+    let points = history
+        .samples
+        .iter()
+        .step_by(step)
+        .map(|sample| (secs(sample.at), sample.lag as f64))
+        .collect();
     let mut series = vec![Series { name: "all".into(), ink: Token::Ink, dashed: false, points }];
 
     // Consumer colours are not used, since one consumer may read several partitions.
     for (partition, ink) in most_lagging_partitions(world).into_iter().zip(Token::HUES) {
-        let samples = stats.lag.iter().zip(stats.lags.iter()).step_by(step);
+        let samples = history.samples.iter().zip(history.by_partition.iter()).step_by(step);
         let points = samples
-            .map(|((at, _), lags)| (secs(*at), f64::from(lag_in(lags, partition))))
+            .map(|(sample, lags)| (secs(sample.at), lag_in(lags, partition) as f64))
             .collect();
         let name = world.naming().partition_name(partition);
         series.push(Series { name, ink, dashed: false, points });
@@ -52,20 +56,21 @@ pub fn lag(world: &World) -> Chart {
 }
 
 /// A partition's lag in a sample. It is 0 if the partition did not exist yet.
-fn lag_in(sample: &[u32], partition: PartitionId) -> u32 {
+fn lag_in(sample: &[u64], partition: PartitionId) -> u64 {
     sample.get(partition.index()).copied().unwrap_or(0)
 }
 
 /// The partitions with the largest lag summed over time, in the order of their ids.
 fn most_lagging_partitions(world: &World) -> Vec<PartitionId> {
-    let samples = &world.observer.stats.lags;
+    let samples = &world.observer.lag.by_partition;
     let partitions: Vec<PartitionId> = world.cluster().consumed_partitions().collect();
     let are_sampled = samples.last().is_some_and(|sample| !sample.is_empty());
     if partitions.len() <= 1 || !are_sampled {
         return Vec::new();
     }
 
-    let total_lag = |id| samples.iter().map(|sample| u64::from(lag_in(sample, id))).sum::<u64>();
+    let total_lag =
+        |id| samples.iter().map(|sample| lag_in(sample, id)).fold(0, u64::saturating_add);
     let mut worst = order::sorted_by_key(partitions, |id| !total_lag(*id));
     worst.truncate(MAX_CURVES);
     order::sorted_by_key(worst, |id| id.index() as u64)
@@ -161,10 +166,10 @@ mod tests {
         let totals: Vec<f64> = series[0].points.iter().map(|(_, lag)| *lag).collect();
         let sums: Vec<f64> = run
             .observer
-            .stats
-            .lags
+            .lag
+            .by_partition
             .iter()
-            .map(|lags| lags.iter().map(|lag| f64::from(*lag)).sum())
+            .map(|lags| lags.iter().map(|lag| *lag as f64).sum())
             .collect();
         assert_eq!(totals, sums);
         assert_eq!(series.len(), 1 + 6);

@@ -43,6 +43,13 @@ impl<'a> ReadoutList<'a> {
         });
     }
 
+    /// Says of the latest readout that the true value may be higher.
+    pub fn mark_as_lower_limit(&mut self) {
+        if let Some(readout) = self.readouts.last_mut() {
+            readout.text.insert_str(0, "at least ");
+        }
+    }
+
     /// A whole number without a unit, which is always known.
     pub fn count(&mut self, key: &'static str, count: u64, label: &str) {
         self.whole(key, Some(count), "", label);

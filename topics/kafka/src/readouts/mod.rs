@@ -11,7 +11,7 @@ mod ranking;
 
 use crate::names::SECOND_GROUP;
 use crate::observer::invariants::Invariant;
-use crate::settings::{Acks, Commit};
+use crate::settings::{Acks, Commit, SideBySide};
 use crate::wording::length;
 use crate::world::World;
 use draw::chart::Chart;
@@ -87,7 +87,7 @@ impl Readouts for World {
 
     fn charts(&self) -> Vec<Chart> {
         let mut charts = Vec::new();
-        if self.observer.stats.lag.len() > 1 {
+        if self.observer.lag.samples.len() > 1 {
             charts.push(charts::lag(self));
         }
         if !self.observer.rebalances.is_empty() {
@@ -106,15 +106,19 @@ fn label_if_any(count: u64, label: &str) -> &str {
 impl World {
     fn add_side_by_side(&self, list: &mut ReadoutList) {
         for (variant, run) in self.side_by_side() {
-            let [longest_key, unread_key] = variant.readouts;
+            let [longest_key, sum_key] = variant.readouts;
             let pauses = run.pauses(0, self.now);
             let state = if run.deploy.is_under_way() { ", unfinished" } else { "" };
             let name = format!("{}{state}", variant.name);
 
             let label = format!("longest pause of a partition: {name}");
             list.seconds(longest_key, Some(pauses.longest), &label);
-            let label = format!("without a consumer, added up: {name}");
-            list.seconds(unread_key, Some(pauses.total), &label);
+            if self.settings().side_by_side == SideBySide::Lags {
+                list.count(sum_key, run.observer.lag.peak.lag, &format!("peak lag: {name}"));
+            } else {
+                let label = format!("without a consumer, added up: {name}");
+                list.seconds(sum_key, Some(pauses.total), &label);
+            }
         }
     }
 
@@ -161,9 +165,21 @@ impl World {
     }
 
     fn add_peak_lag_and_deploy(&self, list: &mut ReadoutList) {
-        let peak = self.observer.stats.lag.iter().map(|(_, lag)| *lag).max().unwrap_or(0);
+        let peak = self.observer.lag.peak.lag;
         let unit = if peak == 1 { "record" } else { "records" };
-        list.whole("lag-peak", Some(peak.into()), unit, "of lag at its peak");
+        list.whole("lag-peak", Some(peak), unit, "of lag at its peak");
+
+        let catch_up = self.observer.lag.longest_catch_up;
+        let label = "for a partition to catch up after a pause, at the longest";
+        list.seconds("catch-up", Some(catch_up), label_if_any(catch_up, label));
+        if self.observer.lag.is_catch_up_open() {
+            list.mark_as_lower_limit();
+        }
+
+        let label = "records make one entry of a log, so counts can be off by that many for each \
+                     partition";
+        let size = self.entry_size().map(u64::from);
+        list.count("entry", size.unwrap_or(1), label_if_any(size.unwrap_or(0), label));
 
         let took = self.deploy.ended.map(|ended| ended - self.deploy.began);
         let label = if took.is_some() { "for the last deploy" } else { "" };
@@ -288,13 +304,14 @@ impl World {
         let label = "that a producer waits for an acknowledgement, on average";
         list.whole("ack-wait", Some(mean_wait_ms), "ms", label);
 
-        let failed = self.observer.fates.iter().filter(|status| status.given_up).count() as u64;
+        let given_up = self.observer.fates.iter().filter(|status| status.given_up);
+        let failed = given_up.map(|status| u64::from(status.count)).sum();
         let label = "records that producers gave up with an error";
         list.count("given-up", failed, label_if_any(failed, label));
     }
 
     fn add_key_spread(&self, list: &mut ReadoutList) {
-        let sizes = || self.partitions().map(|partition| partition.log.len() as u64);
+        let sizes = || self.partitions().map(|partition| partition.record_count());
         list.count("used", sizes().filter(|size| *size > 0).count() as u64, "");
 
         // The share comes with its base, because the first few records say little about the run.

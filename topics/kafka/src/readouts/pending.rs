@@ -1,7 +1,6 @@
 //! Checks that are not broken, but whose outcome is still open.
 
 use crate::observer::invariants::Invariant;
-use crate::observer::records::RecordStatus;
 use crate::types::PartitionId;
 use crate::world::World;
 use explainer::words::count;
@@ -16,6 +15,11 @@ pub fn reason(world: &World, check: Invariant) -> Option<String> {
         {
             Some("A partition has no leader, and its next one may lack records.".into())
         }
+        Invariant::Acked if world.may_miss_losses() => Some(
+            "An entry stands for many records, so the few that a crash catches in transit may be \
+             missed. Without acks=all, expect losses."
+                .into(),
+        ),
         Invariant::Order if world.settings().keys > 0 && world.are_new_partitions_unused() => Some(
             "Producers have not written to the new partitions, so no key has moved yet.".into(),
         ),
@@ -57,20 +61,18 @@ impl World {
     /// The number of records that still wait for their first processing, including a pasted
     /// backlog.
     pub fn unprocessed(&self) -> u64 {
-        let waits = |status: &&RecordStatus| {
-            status.processed == 0 && !status.set_aside && !status.lost && !status.given_up
-        };
         let backlog = |id: PartitionId| {
             self.partition(id)
                 .map_or(0, |partition| partition.base.saturating_sub(self.read_head(id)))
         };
-        let made_in_run = self.observer.fates.iter().filter(waits).count() as u64;
+        let made_in_run = self.observer.unprocessed();
         self.cluster().consumed_partitions().map(backlog).fold(made_in_run, u64::saturating_add)
     }
 
     /// The number of records that producers still try to write.
-    fn unacknowledged(&self) -> usize {
-        self.observer.fates.iter().filter(|status| !status.acked && !status.given_up).count()
+    fn unacknowledged(&self) -> u64 {
+        let pending = self.observer.fates.iter().filter(|status| !status.acked && !status.given_up);
+        pending.map(|status| u64::from(status.count)).sum()
     }
 
     /// Whether partitions have been added during the run, and all of these are still empty.

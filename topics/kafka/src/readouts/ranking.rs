@@ -9,6 +9,7 @@ pub const ONE_RUN: &[Ranked] = &[
     Ranked::lower_is_better("deploy-time", "last deploy"),
     Ranked::lower_is_better("longest", "longest pause"),
     Ranked::lower_is_better("lag-peak", "peak total lag"),
+    Ranked::lower_is_better("catch-up", "time to catch up"),
     Ranked::lower_is_better("lost", "lost records"),
     Ranked::lower_is_better("skipped", "skipped records"),
     Ranked::lower_is_better("again", "repeated records"),
@@ -22,6 +23,10 @@ pub const ONE_RUN: &[Ranked] = &[
 ];
 
 pub const SIDE_BY_SIDE: &[Ranked] = &[
+    Ranked::lower_is_better("peak-eager", "eager: peak lag"),
+    Ranked::lower_is_better("peak-cooperative", "cooperative: peak lag"),
+    Ranked::lower_is_better("peak-848", "KIP-848: peak lag"),
+    Ranked::lower_is_better("peak-static", "static: peak lag"),
     Ranked::lower_is_better("longest-eager", "eager: max pause"),
     Ranked::lower_is_better("longest-cooperative", "cooperative: max pause"),
     Ranked::lower_is_better("longest-848", "KIP-848: max pause"),

@@ -46,8 +46,8 @@ impl Settings {
             caveats.push((Setting::Surge, warning.into()));
         }
 
-        let restarts_static_members =
-            (self.static_membership && !self.surge) || self.side_by_side == SideBySide::Deploys;
+        let restarts_static_members = (self.static_membership && !self.surge)
+            || matches!(self.side_by_side, SideBySide::Deploys | SideBySide::Lags);
         let Seconds(restart) = self.restart_time;
         let Seconds(session) = self.session_timeout;
         if restarts_static_members && restart >= session {

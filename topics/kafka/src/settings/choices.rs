@@ -128,10 +128,11 @@ explainer::choice! {
 }
 
 explainer::choice! {
-    /// What differs between three runs that are shown side by side.
+    /// What differs between the runs that are shown side by side.
     pub enum SideBySide {
         Off = ("off", "One run"),
         Protocols = ("on", "Three protocols"),
         Deploys = ("deploys", "Three ways to deploy"),
+        Lags = ("lags", "Lag of protocols and static members"),
     }
 }

@@ -1,13 +1,11 @@
 //! Facts that follow from the settings, such as the rebalance protocol of the chosen assignor.
 
-use super::{
-    Acks, AssignorChoice, Commit, MAX_RECORDS, OnFailure, Processing, Setting, Settings, SideBySide,
-};
+use super::{Acks, AssignorChoice, Commit, OnFailure, Processing, Setting, Settings, SideBySide};
 use crate::client::Client;
 use crate::model::{Assignor, Protocol};
 use crate::system::MAX_PARTITIONS;
 use explainer::{Percent, Seconds, SettingRules};
-use sim::{Micros, SECOND};
+use sim::Micros;
 
 impl Settings {
     /// How many replicas a partition gets.
@@ -33,13 +31,6 @@ impl Settings {
     /// Whether leaders deduplicate retried records. Kafka's idempotent producer requires acks=all.
     pub fn is_idempotent(&self) -> bool {
         self.idempotent && self.acks == Acks::All
-    }
-
-    /// How long producers append records: for the production time, or until there are `MAX_RECORDS`
-    /// records.
-    pub fn production_duration(&self) -> Micros {
-        let time_to_limit = MAX_RECORDS as Micros * SECOND / Micros::from(self.rate);
-        self.production_time.micros().min(time_to_limit)
     }
 
     /// The rebalance protocol that goes with the assignor.
@@ -112,7 +103,13 @@ impl Settings {
 
     /// The average time for processing `max.poll.records` records.
     pub fn full_batch_time(&self) -> Micros {
-        self.max_poll_records as Micros * self.processing_time.micros()
+        self.max_poll_records as Micros * self.processing_time
+    }
+
+    /// How long the poll loop waits for the commit of each batch.
+    pub fn commit_wait(&self) -> Micros {
+        let waits = self.processes_in_poll_loop() && !self.commit.has_timer();
+        if waits { 2 * self.latency() } else { 0 }
     }
 
     /// Whether a consumer that gets a full batch exceeds `max.poll.interval.ms`.

@@ -27,7 +27,7 @@ pub(super) fn state(world: &World, subject: Subject) -> Option<String> {
         }
         SubjectKind::Producer => {
             let made = world.observer.producers.get(index)?.made;
-            format!("made {}", count(u64::from(made), "record"))
+            format!("made {}", count(made, "record"))
         }
         SubjectKind::Topic => {
             count(world.cluster().topics.get(index)?.partitions.len(), "partition")
@@ -51,7 +51,7 @@ pub(super) fn consumer_state(world: &World, consumer: &Consumer) -> String {
         format!("{}, owns {}", phase_words(consumer.phase), owned_partitions(world, consumer))
     };
     if !consumer.unprocessed.is_empty() {
-        state += &format!(", {} fetched", count(consumer.unprocessed.len(), "record"));
+        state += &format!(", {} fetched", count(consumer.unprocessed_count(), "record"));
     }
     state
 }
@@ -113,10 +113,10 @@ fn key_state(world: &World, key: KeyId) -> String {
     let mut total = 0;
     for id in world.cluster().partitions_by_topic() {
         let log = &world.cluster().partition(id).log;
-        let records = log.iter().filter(|record| record.key == key).count();
+        let records = record_count(log.iter().filter(|record| record.key == key));
         if records > 0 {
             partition_names.push(world.naming().partition_name(id));
-            total += records as u64;
+            total += records;
         }
     }
 
@@ -151,7 +151,9 @@ fn record_state(world: &World, id: RecordId) -> Option<String> {
     };
 
     let mut facts = vec![location];
-    if status.key > 0 {
+    if status.count > 1 {
+        facts.push(format!("a batch of {}", count(status.count, "record")));
+    } else if status.key > 0 {
         facts.push(format!("key k{}", status.key));
     }
     facts.push(match status.processed {
@@ -162,7 +164,7 @@ fn record_state(world: &World, id: RecordId) -> Option<String> {
     if status.poison {
         facts.push("cannot be processed".into());
     }
-    if status.set_aside {
+    if status.set_aside > 0 {
         facts.push("skipped, or a dead letter".into());
     }
     if !status.acked {
@@ -181,7 +183,7 @@ pub fn place_of(world: &World, id: RecordId) -> Option<(PartitionId, u64)> {
     let partition_ids: Vec<PartitionId> = world.cluster().partitions_by_topic().collect();
     partition_ids.into_iter().rev().find_map(|partition_id| {
         let partition = world.partition(partition_id)?;
-        let from_end = partition.log.iter().rev().position(|record| record.id == id)?;
-        Some((partition_id, partition.end() - 1 - from_end as u64))
+        let entry = partition.partition.log.iter().rfind(|record| record.id == id)?;
+        Some((partition_id, entry.offset))
     })
 }

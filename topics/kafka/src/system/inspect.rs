@@ -132,6 +132,18 @@ impl System {
         self.net.queue.iter().find(|(_, message)| is_its_start(message)).map(|(at, _)| at)
     }
 
+    /// The offset of the record that a partition's reader processes now or next. Without a reader,
+    /// it is the committed one.
+    pub fn read_head(&self, id: PartitionId) -> u64 {
+        let partition = self.cluster.partition(id);
+        let claim = self.owners.holder(id).owner().and_then(|who| self.consumer(who)?.claim(id));
+        let offset = match claim {
+            Some(claim) if claim.ready => claim.done,
+            _ => self.coordinator.offsets.of(id).done_to(partition),
+        };
+        offset.min(partition.end())
+    }
+
     /// The number of a partition's records that the group has not committed.
     pub fn lag_of(&self, partition: PartitionId) -> u64 {
         self.coordinator.offsets.of(partition).lag(self.cluster.partition(partition))

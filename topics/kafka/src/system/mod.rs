@@ -32,7 +32,7 @@ use producer::Producers;
 use random::RandomStreams;
 use report::{ConsumerReport, Report};
 use second_group::SecondGroup;
-use sim::Micros;
+use sim::{MS, Micros};
 use std::rc::Rc;
 
 /// The maximum number of partitions across all topics.
@@ -60,6 +60,8 @@ pub struct System {
 pub struct Context<'a> {
     pub now: Micros,
     pub settings: &'a Settings,
+    /// Whether consumers may take many records in one step. See `consumer::large_runs`.
+    pub is_large_run: bool,
     /// Reading the brokers' state replaces metadata requests and the contents of fetch responses.
     pub cluster: &'a Cluster,
     /// Reading the committed offsets lets a consumer leave out commits that change nothing.
@@ -239,6 +241,10 @@ impl System {
     }
 
     fn clients(&mut self) -> (Clients<'_>, Context<'_>) {
+        // A consumer that needs less than a millisecond for each can work through a pasted backlog
+        // of many millions of records.
+        let is_large_run =
+            self.producers.batches.largest_size.is_some() || self.settings.processing_time < MS;
         let clients = Clients {
             consumers: &mut self.consumers,
             producers: &mut self.producers,
@@ -247,6 +253,7 @@ impl System {
         let context = Context {
             now: self.net.now(),
             settings: &self.settings,
+            is_large_run,
             cluster: &self.cluster,
             offsets: &self.coordinator.offsets,
             random: &mut self.random,

@@ -58,7 +58,7 @@ pub enum ClusterReport {
         gained: Rc<[Record]>,
     },
     /// A returning follower cuts off this many records that its leader does not have.
-    CutOff(usize),
+    CutOff(u64),
     /// A partition has just dropped below `min.insync.replicas`.
     BelowMinIsr(PartitionId),
     JoinedIsr(BrokerId),
@@ -172,7 +172,7 @@ pub enum ConsumerReport {
     Batch {
         first: FetchedRecord,
         end: u64,
-        records: usize,
+        records: u64,
     },
     SlowRecordDone(SlowRecord),
     Attempted(Work, Outcome),
@@ -225,14 +225,14 @@ pub enum ProducerReport {
     },
     /// The leader has refused records, because the ISR is below `min.insync.replicas`.
     TooFewInSync(PartitionId),
-    /// The producer has sent one record again.
-    Retried,
+    /// The producer has sent this many records again.
+    Retried(u32),
     /// Retries of records that were in the log already: appended again, or recognised by their
     /// sequence numbers.
     RetriesArrived {
         partition: PartitionId,
         copies: u64,
-        recognised: usize,
+        recognised: u64,
     },
     /// The producer has dropped a record after `delivery.timeout.ms`.
     GaveUp {

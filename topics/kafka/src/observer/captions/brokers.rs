@@ -52,11 +52,11 @@ impl Observation<'_> {
     }
 
     /// Reports the records that producers with acks=0 have sent to a dead broker.
-    pub(in crate::observer) fn caption_never_arrived(&mut self, id: BrokerId, records: u32) {
+    pub(in crate::observer) fn caption_never_arrived(&mut self, id: BrokerId, records: u64) {
         let head = if records == 1 {
             "1 record is gone".into()
         } else {
-            format!("{records} records are gone")
+            format!("{} are gone", count(records, "record"))
         };
         let text = format!(
             "They were on the way to {} when it failed. With acks=0, producers never learn of \

@@ -44,12 +44,6 @@ impl Observation<'_> {
             subject,
         };
         Rc::make_mut(&mut self.observer.captions).push(caption);
-        Rc::make_mut(&mut self.observer.events).push(Event {
-            at: self.at,
-            head,
-            text,
-            tone,
-            subject,
-        });
+        self.observer.events.push(Event { at: self.at, head, text, tone, subject });
     }
 }

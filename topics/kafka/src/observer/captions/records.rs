@@ -33,7 +33,7 @@ impl Observation<'_> {
         who: ConsumerId,
         partition: PartitionId,
         first: u64,
-        records: usize,
+        records: u64,
     ) {
         let why = if self.has_no_commit(partition) {
             "The group has no committed offset there, auto.offset.reset is latest"
@@ -137,7 +137,7 @@ impl Observation<'_> {
         id: ProducerId,
         partition: PartitionId,
         copies: u64,
-        recognised: usize,
+        recognised: u64,
     ) {
         let name = self.naming().partition_name(partition);
         let number = id.number();
@@ -157,7 +157,7 @@ impl Observation<'_> {
             );
         } else {
             let duplicates =
-                if copies == 1 { "a duplicate".into() } else { format!("{copies} duplicates") };
+                if copies == 1 { "a duplicate".into() } else { count(copies, "duplicate") };
             let text = format!(
                 "The records had reached {name}, and only the answer was lost. The leader appends \
                  them again."

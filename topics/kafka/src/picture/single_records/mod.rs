@@ -93,7 +93,7 @@ impl Picture<'_> {
     /// Draws the whole cluster instead if the run is too large for the story.
     pub(super) fn draw_story(&self, sketch: &mut Sketch, story: Story) {
         let world = self.world;
-        if world.setup.is_pasted {
+        if world.setup.is_pasted || world.entry_size().is_some() {
             return self.draw(sketch);
         }
         let Some(&(id, partition)) = self.rows.first() else { return self.draw(sketch) };

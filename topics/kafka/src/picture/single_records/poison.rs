@@ -127,7 +127,7 @@ impl Picture<'_> {
         poison: Poison,
     ) {
         const BRACKET: [(f32, f32); 4] = [(0.0, 0.0), (0.0, 1.0), (1.0, 1.0), (1.0, 0.0)];
-        let label = if self.status_of(poison.record).set_aside { "skipped" } else { "poison" };
+        let label = if self.status_of(poison.record).set_aside > 0 { "skipped" } else { "poison" };
         sketch.label(warning(label), Place::below(cells.at(poison.offset).grown(THICK)));
 
         let is_blocking =
@@ -205,7 +205,9 @@ impl Picture<'_> {
             OnFailure::Skip => {
                 return note_text(&format!("The red {name} is skipped."), "It never gets a label.");
             }
-            OnFailure::RetryTopic if self.status_of(record).set_aside => "Now it is a dead letter.",
+            OnFailure::RetryTopic if self.status_of(record).set_aside > 0 => {
+                "Now it is a dead letter."
+            }
             OnFailure::RetryTopic => "It waits in the retry topic.",
         };
         let times = if failures == 1 { "once".into() } else { count(failures, "time") };

@@ -10,7 +10,7 @@ use crate::system::coordinator::CoordinatorMessage;
 use crate::system::network::{Message, Network, News};
 use crate::system::producer::ProducerMessage;
 use crate::system::report::ClusterReport;
-use crate::types::{BrokerId, PartitionId};
+use crate::types::{BrokerId, PartitionId, record_count};
 use std::rc::Rc;
 
 impl Cluster {
@@ -156,7 +156,7 @@ impl Cluster {
         }
         if self.leader(id).is_some() {
             let divergent =
-                partition.follower(broker).map_or(0, |follower| follower.divergent.len());
+                partition.follower(broker).map_or(0, |follower| record_count(&follower.divergent));
             report(net, ClusterReport::CutOff(divergent));
         }
         self.restart_followers(id, net);
@@ -203,7 +203,7 @@ impl Cluster {
         let partition = self.partition_mut(id);
         let LogChange { gone, gained } = partition.make_leader(leader);
         if !gone.is_empty() {
-            let offset = partition.end() - gained.len() as u64;
+            let offset = partition.end() - record_count(&gained);
             net.deliver_now(Message::News(News::Truncated { partition: id, offset }));
         }
         let replaced =

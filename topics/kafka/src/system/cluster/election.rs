@@ -6,7 +6,7 @@
 //! *eligible leader replicas* (ELR) have left the ISR, but the high watermark has not risen since.
 
 use super::Partition;
-use crate::types::{BrokerId, Record};
+use crate::types::{BrokerId, Record, record_count};
 use explainer::impossible;
 
 /// How a partition's log has changed by adopting that of a new leader.
@@ -79,14 +79,6 @@ impl Partition {
         if allows_unclean { live_replicas().next() } else { None }
     }
 
-    /// Removes the records from the offset `end` on, and returns them.
-    pub(super) fn truncate(&mut self, end: u64) -> Vec<Record> {
-        let kept = end.saturating_sub(self.base) as usize;
-        let gone = self.log.from(kept).copied().collect();
-        self.log.truncate(kept);
-        gone
-    }
-
     /// Records the controller's choice of a leader. This touches no log.
     pub(super) fn appoint(&mut self, leader: BrokerId) {
         if !self.isr.contains(&leader) {
@@ -120,7 +112,7 @@ impl Partition {
             None => Vec::new(),
         };
         for record in &gained {
-            self.log.push(*record);
+            self.push(*record);
         }
         let change = LogChange { gone, gained };
 
@@ -137,12 +129,12 @@ impl Partition {
             } else if *end >= shared_end {
                 // After `shared_end`, the follower has records from the old leader, and then its
                 // own. As far as these match the new leader's, they are in the new log.
-                let from_old_leader = change.gone.iter().take((*end - shared_end) as usize);
+                let from_old_leader = change.gone.iter().take_while(|record| record.offset < *end);
                 let mut tail: Vec<Record> = from_old_leader.copied().collect();
                 tail.append(&mut follower.divergent);
                 let pairs = tail.iter().zip(&change.gained);
                 let matching = pairs.take_while(|(own, leaders)| own == leaders).count();
-                *end = shared_end + matching as u64;
+                *end = shared_end + record_count(&tail[..matching]);
                 follower.divergent = tail.split_off(matching);
             }
         }

@@ -6,7 +6,10 @@
 use crate::model::Tp;
 use crate::settings::OffsetReset;
 use crate::types::{BrokerId, Record, RecordId};
-use sim::cow_vec::CowVec;
+use sim::cow_vec::ChunkedVec;
+
+/// A checkpoint of the run copies up to this many entries at the end of each log.
+const LOG_CHUNK: usize = 8;
 
 /// A partition. Only the leader's log is stored in full: each replica is a prefix of that log,
 /// possibly followed by divergent records.
@@ -42,7 +45,9 @@ pub struct Partition {
     /// The offset of the first record in `log`. Records from before the run are not kept.
     pub base: u64,
     /// The log of the current leader, or of the last one if there is none.
-    pub log: CowVec<Record>,
+    pub log: ChunkedVec<Record, LOG_CHUNK>,
+    /// The offset after the last record in `log`.
+    end: u64,
     /// Consumers may read the records below this offset: all in-sync replicas have them.
     pub high_watermark: u64,
 }
@@ -91,23 +96,62 @@ impl Partition {
             ends: vec![base; replicas.len()],
             replicas,
             base,
-            log: CowVec::default(),
+            log: ChunkedVec::default(),
+            end: base,
             high_watermark: base,
         }
     }
 
     /// The log end offset: the offset that the next record gets.
     pub fn end(&self) -> u64 {
-        self.base + self.log.len() as u64
+        self.end
     }
 
-    /// The record at an offset; `None` beyond the end. Records from before the run are
-    /// placeholders.
-    pub fn record(&self, offset: u64) -> Option<Record> {
-        match offset.checked_sub(self.base) {
-            Some(index) => self.log.get(index as usize).copied(),
-            None => Some(Record::BEFORE_THE_RUN),
+    /// The number of records in `log`.
+    pub fn record_count(&self) -> u64 {
+        self.end - self.base
+    }
+
+    /// Appends an entry, and gives it its offset.
+    pub(super) fn push(&mut self, record: Record) {
+        self.log.push(Record { offset: self.end, ..record });
+        self.end += u64::from(record.count);
+    }
+
+    /// Removes the entries from the offset `end` on, and returns them.
+    pub(super) fn truncate(&mut self, end: u64) -> Vec<Record> {
+        let kept = self.index_of(end);
+        let gone: Vec<Record> = self.log.from(kept).copied().collect();
+        self.log.truncate(kept);
+        self.end = gone.first().map_or(self.end, |first| first.offset);
+        gone
+    }
+
+    /// The index in `log` of the first entry that ends after an offset.
+    pub fn index_of(&self, offset: u64) -> usize {
+        let has_only_single_records = self.record_count() == self.log.len() as u64;
+        if has_only_single_records {
+            return offset.min(self.end).saturating_sub(self.base) as usize;
         }
+        // A reader that keeps up asks for the last entry, which needs no search.
+        if self.log.last().is_some_and(|last| (last.offset..last.end()).contains(&offset)) {
+            return self.log.len() - 1;
+        }
+        self.log.partition_point(|entry| entry.end() <= offset)
+    }
+
+    /// The entry with the record at an offset; `None` beyond the end. Records from before the run
+    /// are placeholders.
+    pub fn record(&self, offset: u64) -> Option<Record> {
+        if offset < self.base {
+            return Some(Record { offset, ..Record::BEFORE_THE_RUN });
+        }
+        self.log.get(self.index_of(offset)).copied()
+    }
+
+    /// The offset that lies `entries` entries after another, or the end of the log.
+    pub(super) fn offset_after(&self, offset: u64, entries: usize) -> u64 {
+        self.log.get(self.index_of(offset) + entries).map_or(self.end, |entry| entry.offset)
     }
 
     /// The broker's index in the partition's list of replicas; `None` if the broker has no replica.
@@ -126,7 +170,7 @@ impl Partition {
         else {
             return Vec::new();
         };
-        let shared = self.log.iter().take(end.saturating_sub(self.base) as usize);
+        let shared = self.log.iter().take(self.index_of(*end));
         shared.chain(&follower.divergent).map(|record| record.id).collect()
     }
 

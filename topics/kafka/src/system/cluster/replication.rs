@@ -19,9 +19,9 @@ use explainer::impossible;
 use sim::{Micros, SECOND};
 use std::rc::Rc;
 
-/// How many records of one partition a leader sends in one response to a fetch, at most. Kafka's
+/// How many entries of one partition a leader sends in one response to a fetch, at most. Kafka's
 /// limit is `replica.fetch.max.bytes`, 1 MiB, and a simulated record has 1 KiB.
-const MAX_FETCH_RECORDS: u64 = 1_024;
+const MAX_FETCH_ENTRIES: usize = 1_024;
 /// `replica.lag.time.max.ms`: a follower that lags for longer is removed from the ISR.
 const MAX_FOLLOWER_LAG: Micros = 30 * SECOND;
 /// Leaders look for such followers twice in that time.
@@ -86,7 +86,7 @@ impl Cluster {
         let Some(leader_replica) = partition.replica(leader) else {
             return impossible!("a leader has a replica");
         };
-        partition.log.push(Record { at: net.now(), ..record });
+        partition.push(Record { at: net.now(), ..record });
         partition.ends[leader_replica] = partition.end();
 
         let is_only_leader_in_sync = partition.isr.len() == 1;
@@ -162,8 +162,7 @@ impl Cluster {
             };
             partition.followers[replica].is_queued = false;
 
-            let fetch_limit = partition.ends[replica].saturating_add(MAX_FETCH_RECORDS);
-            let end = partition.end().min(fetch_limit);
+            let end = partition.offset_after(partition.ends[replica], MAX_FETCH_ENTRIES);
             link.response.push(PartitionResponse {
                 partition: id,
                 leader_epoch: partition.leader_epoch,

@@ -87,6 +87,7 @@ impl Consumer {
 
         // These commits are made by another thread, so they do not wait for a poll.
         if cx.settings.commits_record_in_hand() || cx.settings.commit == Commit::Periodic {
+            self.split_work(cx);
             self.commit_if_due(cx);
         }
         self.poll(cx);

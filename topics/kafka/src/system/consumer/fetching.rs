@@ -5,19 +5,19 @@
 //! A *claim* is a partition that the consumer considers its own. Its *position* is the offset of
 //! the next record that a poll will return.
 
+use super::large_runs::{fetch_limit, leading_records};
 use super::{Claim, Consumer, Step};
 use crate::settings::Settings;
 use crate::system::Context;
 use crate::system::cluster::Cluster;
 use crate::system::report::ConsumerReport;
-use crate::types::{BrokerId, FetchedRecord, PartitionId, Record};
-use explainer::impossible;
+use crate::types::{BrokerId, FetchedRecord, PartitionId};
 use sim::{MS, Micros};
 use std::collections::VecDeque;
 use std::ops::Range;
 
 /// `max.partition.fetch.bytes` is 1 MiB, and a simulated record has 1 KiB.
-const MAX_PARTITION_RECORDS: u64 = 1_024;
+pub(super) const MAX_PARTITION_RECORDS: u64 = 1_024;
 /// `fetch.max.wait.ms`: how long a broker holds a fetch for which it has no records.
 const MAX_WAIT: Micros = 500 * MS;
 
@@ -37,6 +37,8 @@ pub(super) struct Fetcher {
     /// The brokers that hold a fetch until they have a record.
     waiting: Vec<BrokerId>,
     buffer: VecDeque<FetchedRange>,
+    /// The range from which merged polls have last taken their records.
+    merged_from: Option<FetchedRange>,
 }
 
 impl Fetcher {
@@ -53,6 +55,13 @@ impl Fetcher {
     /// Lets the next poll fetch anew, because the consumer has other partitions or positions.
     pub fn cancel_waiting(&mut self) {
         self.waiting.clear();
+    }
+
+    /// Returns records to the buffer that merged polls have taken too early.
+    pub fn put_back(&mut self, offsets: Range<u64>) {
+        if let Some(range) = self.merged_from.take() {
+            self.buffer.push_front(FetchedRange { offsets, ..range });
+        }
     }
 }
 
@@ -98,7 +107,7 @@ impl Consumer {
         let mut ranges = Vec::new();
         for claim in self.claims_at(broker, cx.cluster) {
             let partition = cx.cluster.partition(claim.partition);
-            let limit = claim.position.saturating_add(MAX_PARTITION_RECORDS);
+            let limit = claim.position.saturating_add(fetch_limit(cx));
             let offsets = claim.position..partition.high_watermark.min(limit);
             if !offsets.is_empty() {
                 ranges.push(FetchedRange {
@@ -159,45 +168,54 @@ impl Consumer {
     /// Takes up to `max.poll.records` from the buffer, and moves the consumer's positions past
     /// them.
     pub(super) fn take_batch(&mut self, cx: &Context) -> Vec<FetchedRecord> {
-        let max_records = cx.settings.max_poll_records;
+        let mut room = cx.settings.max_poll_records as u64;
         let mut batch = Vec::new();
-        while batch.len() < max_records
+        while room > 0
             && let Some(range) = self.process.fetcher.buffer.pop_front()
         {
-            let partition = cx.cluster.partition(range.partition);
             let Range { start, end } = range.offsets;
-
-            // The partition's owner, position or leader may have changed since the fetch.
-            let Some(claim) = self.claim_mut(range.partition) else { continue };
-            let has_same_leader = partition.leader_epoch == range.leader_epoch;
-            if !claim.ready || claim.position != start || !has_same_leader {
+            if !self.is_next_to_read(&range, cx.cluster) {
                 continue;
+            }
+            if batch.is_empty()
+                && let Some(merged) = self.merged_poll_size(range.partition, start..end, cx)
+            {
+                room = merged;
+                self.process.fetcher.merged_from = Some(range.clone());
+            }
+
+            let taken_end = end.min(start.saturating_add(room));
+            room -= taken_end - start;
+            let mut offset = start;
+            while let Some(fetched) = leading_records(range.partition, offset..taken_end, cx) {
+                offset = fetched.offsets().end;
+                batch.push(fetched);
+            }
+            debug_assert_eq!(offset, taken_end, "a log is cut only in a new leader epoch");
+            if let Some(claim) = self.claim_mut(range.partition) {
+                claim.position = taken_end;
             }
 
             // What does not fit into the batch goes back into the buffer.
-            let room = (max_records - batch.len()) as u64;
-            let taken_end = end.min(start.saturating_add(room));
-            claim.position = taken_end;
             if taken_end < end {
                 let rest = FetchedRange { offsets: taken_end..end, ..range };
                 self.process.fetcher.buffer.push_front(rest);
-            }
-
-            for offset in start..taken_end {
-                let Some(Record { id, key, poison, .. }) = partition.record(offset) else {
-                    impossible!("a log is cut only in a new leader epoch");
-                    continue;
-                };
-                let partition = range.partition;
-                batch.push(FetchedRecord { partition, offset, record: id, key, poison });
             }
         }
         batch
     }
 
+    /// The partition's owner, position or leader may have changed since the fetch.
+    fn is_next_to_read(&self, range: &FetchedRange, cluster: &Cluster) -> bool {
+        let Some(claim) = self.claim(range.partition) else { return false };
+        let has_same_leader = cluster.partition(range.partition).leader_epoch == range.leader_epoch;
+        claim.ready && claim.position == range.offsets.start && has_same_leader
+    }
+
     /// Goes back if the consumer has read past `offset`, where the new leader's log diverges from
     /// the old one's (KIP-320).
     pub(super) fn rewind(&mut self, partition: PartitionId, offset: u64, cx: &mut Context) {
+        self.split_work(cx);
         if let Some(claim) = self.claim_mut(partition)
             && claim.ready
             && claim.position > offset

@@ -211,6 +211,7 @@ impl Consumer {
             && work_began < cx.now
             && cx.now < work_ends
             && self.is_silent_at_work(cx.settings, cx.cluster)
+            && self.unprocessed.front().is_some_and(|in_hand| in_hand.count == 1)
         {
             return self.schedule(work_ends, Step::Heartbeat(timer), cx);
         }

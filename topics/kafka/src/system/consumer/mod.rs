@@ -4,11 +4,13 @@
 //! poll joins the group if necessary (`membership`, with `classic` and `modern` for the two
 //! protocols), and returns a batch of records (`fetching`). The application works through them
 //! (`processing`), and stores its progress at the group's coordinator (`commits`).
+//! `large_runs` has the shortcuts that make millions of records affordable.
 
 mod classic;
 mod commits;
 mod connection;
 mod fetching;
+mod large_runs;
 mod membership;
 mod modern;
 mod polling;
@@ -115,6 +117,15 @@ pub enum Step {
 
 impl Consumer {
     pub(super) fn handle(&mut self, message: ConsumerMessage, cx: &mut Context) {
+        let record_timer = self.process.record_timer;
+        self.dispatch(message, cx);
+        let is_still_at_same_work = self.process.record_timer == record_timer;
+        if cx.is_large_run && is_still_at_same_work {
+            self.split_work_if_poll_is_awaited(cx);
+        }
+    }
+
+    fn dispatch(&mut self, message: ConsumerMessage, cx: &mut Context) {
         match message {
             ConsumerMessage::Step { incarnation, step } => self.receive_step(incarnation, step, cx),
             ConsumerMessage::Crash => self.crash(cx),
@@ -219,6 +230,7 @@ impl Consumer {
     /// Ends the process. `change` says whether the group goes on counting on it.
     fn exit(&mut self, change: Change, cx: &mut Context) {
         debug_assert!(self.is_running(), "only a running process exits");
+        self.split_work(cx);
         self.notify_owners(change, self.all_claimed(), cx);
 
         self.incarnation += 1;
@@ -235,6 +247,7 @@ impl Consumer {
 
     fn hang(&mut self, until: Micros, cx: &mut Context) {
         debug_assert!(self.is_running() && self.hangs.is_none(), "only a running process freezes");
+        self.split_work(cx);
         self.hangs = Some((cx.now, until));
         self.process.phase_before_hang = Some(self.phase);
         self.notify_owners(Change::FallsSilent, self.all_claimed(), cx);

@@ -29,11 +29,7 @@ impl Consumer {
             return self.schedule(cx.now, Step::Poll, cx);
         }
 
-        let delays_rebalance = self.process.must_join
-            || self.process.new_assignment.is_some()
-            || self.process.unread_join.is_some()
-            || self.process.must_confirm;
-        if delays_rebalance {
+        if self.has_group_news() {
             self.report(ConsumerReport::Late, cx);
         }
     }
@@ -57,6 +53,7 @@ impl Consumer {
         }
         if only_empties_buffer {
             self.poll_records(cx);
+            self.split_work_if_poll_is_awaited(cx);
             return self.poll_soon(cx);
         }
 
@@ -77,8 +74,7 @@ impl Consumer {
     /// Hands the application its next batch. The next fetch is sent before the work begins.
     fn poll_records(&mut self, cx: &mut Context) {
         // With a worker thread, the application pauses its partitions while too many records wait.
-        let is_paused = !cx.settings.processes_in_poll_loop()
-            && self.unprocessed.len() >= cx.settings.pause_limit;
+        let is_paused = !cx.settings.processes_in_poll_loop() && self.is_worker_full(cx);
         for claim in &mut self.claims {
             claim.paused = is_paused;
         }
@@ -100,16 +96,23 @@ impl Consumer {
         // The poll may have found nothing.
         let (Some(&first), Some(last)) = (batch.first(), batch.last()) else { return };
 
-        let report = ConsumerReport::Batch { first, end: last.offset + 1, records: batch.len() };
-        self.report(report, cx);
+        let records = batch.iter().map(|fetched| u64::from(fetched.count)).sum();
+        self.report(ConsumerReport::Batch { first, end: last.offsets().end, records }, cx);
         self.unprocessed.extend(&batch);
         self.process.batch_polled = cx.now;
         self.remember_batch_starts(&batch);
 
-        if commits_first {
+        if commits_first && !first.is_merged(cx.settings) {
             self.commit(CommitCall::Sync, cx);
         }
         self.process_next(cx);
+    }
+
+    fn is_worker_full(&self, cx: &Context) -> bool {
+        let limit = cx.settings.pause_limit;
+        // In a small run, each element is one record, so they need no adding up.
+        self.unprocessed.len() >= limit
+            || (cx.is_large_run && self.unprocessed_count() >= limit as u64)
     }
 
     /// Notes where the batch begins in each partition, in case the application has to seek back.

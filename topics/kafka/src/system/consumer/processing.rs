@@ -6,7 +6,7 @@
 
 use super::commits::CommitCall;
 use super::{Consumer, Step};
-use crate::settings::{Commit, OnFailure};
+use crate::settings::{Commit, OnFailure, Settings};
 use crate::system::Context;
 use crate::system::cluster::{Cluster, ClusterMessage};
 use crate::system::network::Message;
@@ -42,6 +42,13 @@ impl Work {
     }
 }
 
+impl FetchedRecord {
+    /// Whether the application will try this record for ever.
+    pub(super) fn blocks(&self, settings: &Settings) -> bool {
+        self.poison && settings.on_failure == OnFailure::Block
+    }
+}
+
 impl Consumer {
     /// Begins to process the next fetched record, if there is one. Then polls as soon as the
     /// polling thread is free.
@@ -61,9 +68,11 @@ impl Consumer {
     }
 
     fn begin_record(&mut self, fetched: FetchedRecord, cx: &mut Context) {
+        let fetched = self.limit_to_one_step(fetched, cx.settings);
         let extra_time = std::mem::take(&mut self.process.extra_time);
-        let mut duration = random_processing_time(cx) + extra_time;
-        let is_retry = Work::of(fetched, cx.cluster).failed > 0;
+        let commit_waits = fetched.merged_commit_waits(cx.settings);
+        let mut duration = random_processing_time(fetched.count, cx) + commit_waits + extra_time;
+        let is_retry = fetched.poison && Work::of(fetched, cx.cluster).failed > 0;
         if is_retry {
             duration = duration.max(MS);
         }
@@ -76,7 +85,7 @@ impl Consumer {
     }
 
     /// Sets the time span of the work on the current record. This cancels an earlier timer.
-    fn set_record_timer(&mut self, from: Micros, until: Micros, cx: &mut Context) {
+    pub(super) fn set_record_timer(&mut self, from: Micros, until: Micros, cx: &mut Context) {
         self.busy = Some((from, until));
         self.process.record_timer += 1;
         self.schedule(until, Step::RecordDone(self.process.record_timer), cx);
@@ -84,6 +93,7 @@ impl Consumer {
 
     /// Makes the current record, or else the next one, take `more` time.
     pub(super) fn slow_down(&mut self, more: Micros, cx: &mut Context) {
+        self.split_work(cx);
         match self.busy {
             Some((from, until)) => {
                 cx.net.report(Report::AwaitedTimer(until + more));
@@ -112,19 +122,28 @@ impl Consumer {
             self.check_poll_interval(cx);
         }
 
-        let work = Work::of(fetched, cx.cluster);
-        if fetched.poison && cx.settings.on_failure == OnFailure::Block {
+        if fetched.blocks(cx.settings) {
             // The consumer tries the same record again, and the records behind it wait.
+            let work = Work::of(fetched, cx.cluster);
             self.report(ConsumerReport::Attempted(work, Outcome::Blocked), cx);
             return self.set_record_timer(cx.now, cx.now + RETRY_INTERVAL, cx);
         }
 
         self.busy = None;
         self.unprocessed.pop_front();
-        self.process.uncommitted += 1;
+        self.apply_result(fetched, cx);
+        self.commit_after_merged_polls(fetched, cx);
+        self.commit_from_worker(cx);
+        self.process_next(cx);
+    }
+
+    /// Moves the consumer's progress past a record that is processed, or has failed for good.
+    pub(super) fn apply_result(&mut self, fetched: FetchedRecord, cx: &mut Context) {
+        let work = Work::of(fetched, cx.cluster);
+        self.process.uncommitted = self.process.uncommitted.saturating_add(fetched.count);
         let is_still_in_log = work.appended.is_some();
         if is_still_in_log && let Some(claim) = self.claim_mut(fetched.partition) {
-            claim.done = claim.done.max(fetched.offset + 1);
+            claim.done = claim.done.max(fetched.offsets().end);
         }
 
         let outcome = if fetched.poison {
@@ -136,8 +155,6 @@ impl Consumer {
             Outcome::Processed
         };
         self.report(ConsumerReport::Attempted(work, outcome), cx);
-        self.commit_from_worker(cx);
-        self.process_next(cx);
     }
 
     /// Drops fetched records of partitions that the consumer no longer owns, except the one that is
@@ -153,11 +170,13 @@ impl Consumer {
     }
 }
 
-/// A time that is uniformly distributed around the mean in the settings.
-fn random_processing_time(cx: &mut Context) -> Micros {
-    let mean = cx.settings.processing_time.micros();
+/// The time for `count` records, which is uniformly distributed around its mean. Their deviations
+/// partly cancel out, so that of the sum grows only with the square root of their number.
+fn random_processing_time(count: u32, cx: &mut Context) -> Micros {
+    let each = cx.settings.processing_time;
     let Percent(spread) = cx.settings.processing_spread;
-    let max_deviation = mean * spread / 100;
+    let mean = each * Micros::from(count);
+    let max_deviation = each * Micros::from(count.isqrt()) * spread / 100;
 
     // This is a random fraction from 0 to 1, in fixed point.
     const FRACTION_BITS: u32 = 20;
@@ -178,8 +197,8 @@ fn forward_failed(work: Work, cx: &mut Context) -> Option<PartitionId> {
     let source_index = cx.cluster.partition(work.fetched.partition).tp.index as usize;
     let destination = *topic.partitions.get(source_index % topic.partitions.len().max(1))?;
 
-    let FetchedRecord { record: id, key, .. } = work.fetched;
-    let record = Record { id, key, poison: true, at: cx.now, failed };
+    let FetchedRecord { record: id, count, key, .. } = work.fetched;
+    let record = Record { id, count, offset: 0, key, poison: true, at: cx.now, failed };
     cx.net.send(Message::Cluster(ClusterMessage::Forward(destination, record)));
     Some(destination)
 }

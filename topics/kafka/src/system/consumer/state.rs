@@ -40,8 +40,8 @@ pub struct Consumer {
     /// The partitions that the consumer considers its own, sorted.
     pub claims: Vec<Claim>,
     // ANCHOR_END: membership
-    /// Fetched records that are not processed yet, in order. While `busy` is set, the first one is
-    /// being processed.
+    /// Fetched records that are not processed yet, in order. While `busy` is set, the first element
+    /// is being processed.
     pub unprocessed: VecDeque<FetchedRecord>,
     /// When the processing of the first record in `unprocessed` began, and when it ends. `None`:
     /// the consumer processes no record now.
@@ -214,6 +214,18 @@ impl Consumer {
             || self.process.must_join
             || self.process.new_assignment.is_some()
             || self.claims.iter().any(|claim| !claim.ready)
+    }
+
+    /// Whether the consumer has news from the group, on which only a poll acts.
+    pub(super) fn has_group_news(&self) -> bool {
+        self.process.must_join
+            || self.process.new_assignment.is_some()
+            || self.process.unread_join.is_some()
+            || self.process.must_confirm
+    }
+
+    pub fn unprocessed_count(&self) -> u64 {
+        self.unprocessed.iter().map(|fetched| u64::from(fetched.count)).sum()
     }
 
     /// Whether a cooperative member's work keeps it from reading the response to its JoinGroup.

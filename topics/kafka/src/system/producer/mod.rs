@@ -1,8 +1,9 @@
 //! Producers: when they create records, and how they choose each record's key and partition.
 //!
-//! Records are made at random moments, as a Poisson process. `sending` takes each one to its
-//! partition's leader, and `retries` deals with failures.
+//! Records are made at random moments, as a Poisson process, or in a large run in `batches`.
+//! `sending` takes each one to its partition's leader, and `retries` deals with failures.
 
+mod batches;
 mod queue;
 mod retries;
 mod sending;
@@ -11,11 +12,13 @@ pub use queue::{PendingRecord, SendState};
 pub use retries::DELIVERY_TIMEOUT;
 
 use super::Context;
+use super::cluster::Cluster;
 use super::network::Message;
 use super::report::{ProducerReport, Report};
 use crate::model::murmur2::partition_for_key;
-use crate::settings::{MAX_RECORDS, Settings};
+use crate::settings::Settings;
 use crate::types::{BrokerId, KeyId, PartitionId, ProducerId, Record, RecordId, TopicId};
+use batches::Batches;
 use explainer::{Percent, impossible};
 use queue::SendQueue;
 use sim::{Micros, SECOND};
@@ -37,6 +40,8 @@ pub enum ProducerMessage {
     SetHotShare(u32),
     /// The producer makes a record.
     Make(ProducerId),
+    /// The records that have become due since the last batch make another one.
+    MakeBatch,
     /// The records that a producer sent at this time reach the partition's leader.
     Arrive(ProducerId, PartitionId, Micros),
     /// Acknowledgements for records of a partition reach all producers that wait for them.
@@ -65,6 +70,7 @@ pub struct Producers {
     /// The time at which the producers stop.
     pub until: Micros,
     next_record: RecordId,
+    pub batches: Batches,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -118,8 +124,9 @@ impl Producers {
             all: Vec::new(),
             rate: settings.rate,
             hot_key_percent: hot_key_percent as u32,
-            until: settings.production_duration(),
+            until: settings.production_time.micros(),
             next_record: 0,
+            batches: Batches::default(),
         }
     }
 
@@ -129,6 +136,10 @@ impl Producers {
             ProducerMessage::SetRate(rate) => self.set_rate(rate, cx),
             ProducerMessage::SetHotShare(percent) => self.hot_key_percent = percent,
             ProducerMessage::Make(id) => self.make_record(id, cx),
+            ProducerMessage::MakeBatch => {
+                self.make_batch(cx);
+                self.schedule_batch(cx);
+            }
             ProducerMessage::Arrive(id, partition, sent_at) => {
                 self.producer(id).records_arrived(partition, sent_at, cx)
             }
@@ -143,7 +154,10 @@ impl Producers {
             ProducerMessage::Retry(id) => self.producer(id).send_retries(cx),
             ProducerMessage::ExpireRequests => self.refuse_overdue(cx),
             ProducerMessage::CloseConnections(broker) => self.close_connections(broker, cx),
-            ProducerMessage::RefreshMetadata(id) => self.producer(id).refresh_metadata(cx),
+            ProducerMessage::RefreshMetadata(id) => {
+                self.producer(id).refresh_metadata(cx);
+                self.batches.sort_keys(cx);
+            }
         }
     }
 
@@ -161,27 +175,23 @@ impl Producers {
     }
 
     fn set_rate(&mut self, rate: u32, cx: &mut Context) {
+        self.make_batch(cx);
         self.rate = rate;
-
-        // At a high rate, the limit of records comes before the end of the production time.
-        let records_left = (MAX_RECORDS as u64).saturating_sub(self.next_record.into());
-        let limit_reached = cx.now + records_left * SECOND / u64::from(rate.max(1));
-        self.until = cx.settings.production_time.micros().min(limit_reached);
         self.reschedule_records(cx);
     }
 
     /// Draws the time of each producer's next record anew, for the current rate.
     fn reschedule_records(&mut self, cx: &mut Context) {
-        let is_next_record =
-            |message: &Message| matches!(message, Message::Producers(ProducerMessage::Make(_)));
-        cx.net.queue.retain(|_, message| !is_next_record(message));
+        use ProducerMessage::{Make, MakeBatch};
+        cx.net
+            .queue
+            .retain(|_, message| !matches!(message, Message::Producers(Make(_) | MakeBatch)));
+        if self.begin_batches(cx) {
+            return;
+        }
         for producer in &self.all {
             self.schedule_next_record(producer.id, cx);
         }
-    }
-
-    fn may_make_more(&self) -> bool {
-        (self.next_record as usize) < MAX_RECORDS
     }
 
     fn schedule_next_record(&self, id: ProducerId, cx: &mut Context) {
@@ -189,15 +199,14 @@ impl Producers {
         let mean_gap = SECOND as f64 * self.all.len() as f64 / f64::from(self.rate.max(1));
         let gap = -libm::log(cx.random.arrivals.unit()) * mean_gap;
         let next = cx.now + gap as Micros;
-        if self.rate > 0 && next < self.until && self.may_make_more() {
+        if self.rate > 0 && next < self.until {
             cx.net.schedule(next, Message::Producers(ProducerMessage::Make(id)));
         }
     }
 
     fn make_record(&mut self, id: ProducerId, cx: &mut Context) {
-        // Another producer may have made the last one.
-        if !self.may_make_more() {
-            return;
+        if self.has_outgrown_single_records(cx) {
+            return self.reschedule_records(cx);
         }
         self.schedule_next_record(id, cx);
 
@@ -211,8 +220,20 @@ impl Producers {
         let Percent(poison_share) = cx.settings.poison_share;
         let poison = poison_share > 0 && u64::from(cx.random.poison.below(100)) < poison_share;
 
-        let record = Record { id: self.next_record, key, poison, at: cx.now, failed: 0 };
+        self.send_new(id, partition, Record { key, poison, ..Record::BEFORE_THE_RUN }, cx);
+    }
+
+    /// Gives a record its id and its time, and sends it on its way.
+    fn send_new(
+        &mut self,
+        id: ProducerId,
+        partition: PartitionId,
+        record: Record,
+        cx: &mut Context,
+    ) {
+        let record = Record { id: self.next_record, at: cx.now, ..record };
         self.next_record += 1;
+        let topic = cx.cluster.partition(partition).tp.topic;
         cx.net.report(Report::Producer(id, ProducerReport::Made { record, topic }));
         self.producer(id).enqueue(partition, record, cx);
     }
@@ -288,6 +309,16 @@ impl Producer {
         }
     }
 
+    /// A topic's partitions as of the producer's latest metadata.
+    fn known_partitions<'a>(
+        &self,
+        topic: TopicId,
+        cluster: &'a Cluster,
+    ) -> Option<&'a [PartitionId]> {
+        let known = self.topics.get(usize::from(topic))?;
+        cluster.topics.get(usize::from(topic))?.partitions.get(..known.partition_count as usize)
+    }
+
     /// The partition for a record, among those that the producer knows.
     fn choose_partition(
         &mut self,
@@ -295,9 +326,8 @@ impl Producer {
         key: KeyId,
         cx: &mut Context,
     ) -> Option<PartitionId> {
+        let partitions = self.known_partitions(topic, cx.cluster)?;
         let known = self.topics.get_mut(usize::from(topic))?;
-        let existing = &cx.cluster.topics.get(usize::from(topic))?.partitions;
-        let partitions = existing.get(..known.partition_count as usize)?;
         if key != NO_KEY {
             let index = cx.settings.partition_for(key, known.partition_count);
             return partitions.get(index as usize).copied();

@@ -93,7 +93,7 @@ pub(super) struct RequestOutcome {
     /// How many records it has appended although the log had them already.
     pub copies: u64,
     /// How many records it has recognised as being in the log already.
-    pub recognised: usize,
+    pub recognised: u64,
 }
 
 impl SendQueue {
@@ -174,18 +174,19 @@ impl SendQueue {
                 continue;
             }
 
+            let count = u64::from(pending.record.count);
             let earlier_offset = in_log.offset_of(pending.record.id);
             let offset = if is_idempotent && let Some(offset) = earlier_offset {
-                outcome.recognised += 1;
+                outcome.recognised += count;
                 offset
             } else {
                 if earlier_offset.is_some() {
-                    outcome.copies += 1;
+                    outcome.copies += count;
                 }
                 let append = ClusterMessage::Append(self.partition, pending.record);
                 cx.net.deliver_now(Message::Cluster(append));
-                next_offset += 1;
-                next_offset - 1
+                next_offset += count;
+                next_offset - count
             };
 
             let must_await_replication = cx.settings.acks == Acks::All
@@ -313,9 +314,9 @@ impl LoggedRecords {
 
         // A record cannot have been appended before it was made.
         let start = partition.log.partition_point(|record| record.at < earliest);
-        for (record, offset) in partition.log.from(start).zip(partition.base + start as u64..) {
+        for record in partition.log.from(start) {
             if let Some(position) = found.position_of(record.id) {
-                found.offsets[position].get_or_insert(offset);
+                found.offsets[position].get_or_insert(record.offset);
             }
         }
         found

@@ -159,7 +159,8 @@ impl Producer {
             pending.sent_at = cx.now;
             sent.push(pending.record.id);
             if pending.is_retry {
-                cx.net.report(Report::Producer(id, ProducerReport::Retried));
+                let retried = ProducerReport::Retried(pending.record.count);
+                cx.net.report(Report::Producer(id, retried));
             }
         }
         self.send_request(partition, &sent, cx);

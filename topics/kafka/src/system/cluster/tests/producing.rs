@@ -266,7 +266,7 @@ fn actions_change_the_rate_and_the_share_of_the_hot_key() {
     let hot_percent = hot_records * 100 / produced;
     assert!((58..=62).contains(&hot_percent), "{hot_percent}");
 
-    assert!(world.act(world.now, &Action::Rate(5_001)).is_err());
+    assert!(world.act(world.now, &Action::Rate(2_000_001)).is_err());
     assert!(world.act(world.now, &Action::Hot(101)).is_err());
 }
 
@@ -282,7 +282,7 @@ fn a_record_for_the_retry_topic_waits_until_its_partition_has_a_leader() {
     let leader = world.cluster().leader(id).unwrap();
 
     crash(&mut world, 5 * SECOND, leader);
-    let record = Record { id: 0, key: 1, poison: true, at: 0, failed: 1 };
+    let record = Record { id: 0, key: 1, poison: true, failed: 1, ..Record::BEFORE_THE_RUN };
     world.system.net.send(Message::Cluster(ClusterMessage::Forward(id, record)));
 
     let election = 14 * SECOND;
@@ -303,6 +303,7 @@ fn forty_thousand_records_need_only_a_few_events_each() {
     let events_with = |change: fn(&mut Settings)| {
         let mut world = world(1, |settings| {
             settings.rate = 5_000;
+            settings.production_time = Seconds(8);
             settings.partitions = 500;
             change(settings);
         });
