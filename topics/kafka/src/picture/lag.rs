@@ -67,6 +67,10 @@ pub fn draw_comparison(sketch: &mut Sketch, world: &World, at: Micros, view: &Vi
     }
 }
 
+fn fits(sketch: &Sketch, words: &str, area: Area) -> bool {
+    sketch.height_of(&Text::soft(words).wrapping(), area.w) <= area.h
+}
+
 fn draw_legend(sketch: &mut Sketch, area: Area) {
     let uncommitted = Text::soft("processed, not yet committed").or("not committed");
     let keys = vec![
@@ -101,12 +105,15 @@ impl Picture<'_> {
         let world = self.world;
         let settings = world.settings();
         let rate = number(world.system.producers.rate);
-        let partitions = count(world.cluster().source_partition_count(), "partition");
+        let partition_count = world.cluster().source_partition_count();
+        let partitions = count(partition_count, "partition");
+        let average = quantity(world.system.producers.rate as f64 / partition_count as f64);
         let consumers = count(world.reader_count(), "consumer");
         let each = per_record(settings.processing_time);
         let capacity = quantity(settings.capacity(world.reader_count()));
         let mut long = format!(
-            "{rate} records/s in {partitions}. {consumers} at {each} a record can handle {capacity}/s."
+            "{rate} records/s in {partitions} (average {average}/s). \
+             {consumers} at {each} a record can handle {capacity}/s."
         );
         let mut short = format!("{rate}/s in; {consumers} at {each} handle {capacity}/s.");
 
@@ -127,9 +134,8 @@ impl Picture<'_> {
             short += &format!(" One entry: {records}.");
         }
 
-        let fits = sketch.height_of(&Text::soft(&long).wrapping(), area.w) <= area.h;
-        let text = Text::soft(if fits { &long } else { &short }).wrapping().optional();
-        sketch.label(text, Place::left_in(area));
+        let words = if fits(sketch, &long, area) { long } else { short };
+        sketch.label(Text::soft(&words).wrapping().optional(), Place::left_in(area));
     }
 
     /// The run's name and its peak lag in the first line, and its other results below.
@@ -144,7 +150,9 @@ impl Picture<'_> {
 
         let history = &world.observer.lag;
         let LagSample { lag, waiting, .. } = history.peak;
-        let is_rising = history.samples.last() == Some(&history.peak) || world.overload().is_some();
+        let is_rising = history.samples.last() == Some(&history.peak)
+            || world.overload().is_some()
+            || world.deploy.is_under_way();
         let peak = format!("peak lag {}{}", at_least(is_rising), number(lag));
         let parts =
             format!("= {} waiting + {} not committed", number(waiting), number(lag - waiting));
@@ -155,8 +163,9 @@ impl Picture<'_> {
         sketch.label(text.optional(), Place::right_in(title));
 
         let mut words = self.other_results();
-        if sketch.size == Size::Desk && !meaning.is_empty() {
-            words += &format!(" Here, {meaning}.");
+        let explained = format!("{words} Here, {meaning}.");
+        if !meaning.is_empty() && fits(sketch, &explained, details) {
+            words = explained;
         }
         let words = Text::soft(&words).wrapping().optional();
         sketch.label(words, Place::aligned_in(details, 0.0, 0.0));
@@ -168,8 +177,8 @@ impl Picture<'_> {
         let is_growing = longest > world.pauses(0, self.at.saturating_sub(1)).longest;
         let pause = format!("{}{}", at_least(is_growing), length(longest));
         let history = &world.observer.lag;
-        let catch_up =
-            format!("{}{}", at_least(history.is_catch_up_open()), length(history.longest_catch_up));
+        let is_behind = is_growing || history.is_catch_up_open();
+        let catch_up = format!("{}{}", at_least(is_behind), length(history.longest_catch_up));
 
         let stats = &world.observer.stats;
         let twice = number(stats.again);
