@@ -118,7 +118,9 @@ impl Settings {
             Setting::WantedHitRatio => is_sizing,
             Setting::EntryBytes => is_sizing || self.memory_mb > 0,
             Setting::Nodes => {
-                self.report != ReportKind::Staleness || self.write == WriteStrategy::Back
+                self.report != ReportKind::Staleness
+                    || self.evicts_in_steady_state()
+                    || self.write == WriteStrategy::Back
             }
             Setting::DatabaseSlots => self.report == ReportKind::NodeLoss,
             _ => false,

@@ -11,8 +11,9 @@ use sim::{Micros, decimal};
 
 pub const ROUGH_OVERLAP: &str = " Rough: writes often overlap loads.";
 const ROUGH_EVICTION: &str = " Rough: so small a cache needs a run.";
-/// Che's approximation is rough if a node has fewer entries than this.
-const FEW_ENTRIES: f64 = 20.0;
+/// If a node has room for fewer entries than this, chance decides whether it is full: by the keys
+/// that it gets, and by those that have just expired. The formulas then promise too many hits.
+const FEW_ENTRIES: f64 = 500.0;
 
 pub struct SteadyCache {
     pub traffic: Traffic,
@@ -93,15 +94,16 @@ impl SteadyCache {
 
     /// A sentence, after a space, if the formulas hold only roughly. Otherwise it is empty.
     pub fn warning(&self) -> &'static str {
-        self.warning_at(self.conditions.eviction_age, self.reads.entries)
+        let capacity = self.settings().steady_capacity().map(|entries| entries as f64);
+        self.warning_at(self.conditions.eviction_age, capacity)
     }
 
     /// Like `warning`, for a cache of another size.
-    pub fn warning_at(&self, eviction_age: f64, entries: f64) -> &'static str {
+    pub fn warning_at(&self, eviction_age: f64, capacity: Option<f64>) -> &'static str {
         let settings = self.settings();
-        let has_few_entries = entries < FEW_ENTRIES * f64::from(settings.nodes);
+        let is_small = capacity.is_some_and(|all| all < FEW_ENTRIES * f64::from(settings.nodes));
         let least_age = self.conditions.load_time().max(seconds(shortest_life(settings)));
-        if eviction_age.is_finite() && (has_few_entries || eviction_age < least_age) {
+        if is_small || eviction_age < least_age {
             ROUGH_EVICTION
         } else if self.traffic.has_much_overlap(&self.conditions) {
             ROUGH_OVERLAP

@@ -73,7 +73,7 @@ impl Sizing {
 
     pub fn report(&self) -> Report {
         let workload = self.cache.workload_in_words();
-        let warning = self.cache.warning_at(self.wanted.eviction_age, self.wanted.reads.entries);
+        let warning = self.cache.warning_at(self.wanted.eviction_age, self.wanted.entries());
         Report {
             answer: self.answer(),
             assumptions: format!(

@@ -141,6 +141,12 @@ fn a_hit_ratio_that_writes_rule_out_has_no_size() {
 }
 
 #[test]
+fn small_nodes_get_a_warning() {
+    let warns = |query: &str| steady(query).describe(0).contains("so small a cache");
+    assert!(warns("keys=100000&entries=10000&nodes=64") && !warns("keys=100000&entries=10000"));
+}
+
+#[test]
 fn the_lower_limit_applies_and_no_room_is_refused() {
     let entries = |query: &str| readout(&steady(&format!("keys=1000000&{query}")), "entries");
     assert_eq!(entries("memory=10&entry=500&entries=30000"), 20_000.0);
