@@ -76,11 +76,10 @@ const SIMULATOR: &str = "#/kafka?keys=0&batch=500";
 // The upper ends of the simulator's settings.
 const MOST_CONSUMERS: f64 = 100.0;
 const MOST_PARTITIONS: f64 = 1_000.0;
-const LONGEST_PROCESSING_MS: f64 = 3_600_000.0;
+const MOST_PROCESSING_US: f64 = 3_600_000_000.0;
 const MOST_BROKERS: f64 = 12.0;
 const MOST_COPIES: f64 = 5.0;
-/// At a higher rate, the simulator runs out of records within its minute.
-const MOST_RECORDS_PER_SECOND: f64 = 600.0;
+const MOST_RECORDS_PER_SECOND: f64 = 2_000_000.0;
 
 /// A link to the sheet's consumer group in the Kafka simulator. `None` if the sheet lacks one of
 /// the lines. A group that is too large or too fast for the simulator is scaled, so that its
@@ -94,7 +93,7 @@ pub fn simulator_link(eval: &Eval) -> Option<RelatedLink> {
     let real_consumers = value("consumers")?;
     let real_partitions = value("partitions")?;
     let real_rate = value("writes")? * value("peak_factor")? / value("record_size")?;
-    let real_processing_ms = 1_000.0 / value("consumer_speed")?;
+    let real_processing_us = 1_000_000.0 / value("consumer_speed")?;
     let real_brokers = value("brokers")?;
 
     let scale = (MOST_CONSUMERS / real_consumers).min(MOST_PARTITIONS / real_partitions).min(1.0);
@@ -102,20 +101,19 @@ pub fn simulator_link(eval: &Eval) -> Option<RelatedLink> {
     let partitions = whole(real_partitions * scale, MOST_PARTITIONS);
 
     // Keep the work per consumer. If the rate is too high, use fewer records that each take longer.
-    let work_ms_per_second = real_rate * real_processing_ms * consumers / real_consumers;
-    let shortest_ms = libm::ceil(work_ms_per_second / MOST_RECORDS_PER_SECOND);
-    let processing_ms =
-        whole(real_processing_ms.min(work_ms_per_second).max(shortest_ms), LONGEST_PROCESSING_MS);
-    let rate = whole(work_ms_per_second / processing_ms, MOST_RECORDS_PER_SECOND);
+    let work_us_per_second = real_rate * real_processing_us * consumers / real_consumers;
+    let shortest_us = libm::ceil(work_us_per_second / MOST_RECORDS_PER_SECOND);
+    let processing_us =
+        whole(real_processing_us.min(work_us_per_second).max(shortest_us), MOST_PROCESSING_US);
+    let rate = whole(work_us_per_second / processing_us, MOST_RECORDS_PER_SECOND);
     let brokers = whole(real_brokers, MOST_BROKERS);
     let copies = whole(value("copies")?, MOST_COPIES.min(brokers));
 
-    let mut link = SIMULATOR.to_string();
+    let mut link = format!("{SIMULATOR}&process={}us", processing_us as u64);
     for (key, value) in [
         ("consumers", consumers),
         ("partitions", partitions),
         ("rate", rate),
-        ("process", processing_ms),
         ("brokers", brokers),
         ("copies", copies),
     ] {

@@ -213,7 +213,7 @@ fn kafka_follows_its_tightest_limit_and_its_choices() {
 
 #[test]
 fn the_simulator_gets_an_equally_busy_group() {
-    for (megabytes, is_scaled) in [(0.5, false), (30.0, true), (5_000.0, true)] {
+    for (megabytes, is_scaled) in [(0.5, false), (30.0, false), (5_000.0, true)] {
         let query = kafka_query(&[&format!("writes,{megabytes} MB/s")]);
         let Some(RelatedLink::Link(label, address)) = open(&query).related().pop() else {
             panic!("{query}")
@@ -221,14 +221,12 @@ fn the_simulator_gets_an_equally_busy_group() {
         let parts = link::parse(&address).0.parts;
         let setting = |key: &str| {
             let (_, value) = parts.iter().find(|(name, _)| name == key).unwrap();
-            value.parse::<f64>().unwrap()
+            value.trim_end_matches("us").parse::<f64>().unwrap()
         };
-        let busy = setting("rate") * setting("process") / 1_000.0 / setting("consumers");
+        let busy = setting("rate") * setting("process") / 1e6 / setting("consumers");
         assert_within(1.01, busy, megabytes / readout(&query, "consumers"));
         assert!(
-            setting("rate") <= 5_000.0
-                && setting("consumers") <= 100.0
-                && setting("brokers") <= 12.0
+            setting("rate") <= 2e6 && setting("consumers") <= 100.0 && setting("brokers") <= 12.0
         );
         assert_eq!(label.contains("scaled"), is_scaled, "{label}");
     }
