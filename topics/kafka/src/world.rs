@@ -119,10 +119,7 @@ impl Simulation for World {
         if self.awaits_compared_deploy() { end.max(self.now + SECOND) } else { end }
     }
 
-    #[expect(
-        clippy::misnamed_getters,
-        reason = "readers get the events with names, not those with ids"
-    )]
+    /// Readers get the events with names, not those with ids.
     fn events(&self) -> &[Event] {
         &self.observer.captions
     }
