@@ -54,7 +54,7 @@ fn a_released_step_runs_the_design_that_it_was_released_with() {
     let figures = |player: &dyn Player| {
         player.readouts().into_iter().map(|readout| readout.value).collect::<Vec<_>>()
     };
-    for line in include_str!("../../../tests/released_steps.txt").lines() {
+    for line in include_str!("../../../tests/released_step_designs.txt").lines() {
         let (name, query) = line.split_once(' ').expect(line);
         let step = testkit::steps::steps(&crate::REGISTRATION).find(|at| at.name() == name);
         let shown = step.expect(name).ended();
