@@ -125,16 +125,19 @@ impl Picture<'_> {
 
         let kept_style = Style::filled(faded(Token::Soft));
         for id in ids {
-            if let Some(stored) = whole.stored_before.get(usize::from(id)) {
-                sketch.rect(bar(column(before, id), *stored), 0.0, kept_style);
-            }
+            // Servers that have joined had nothing.
+            let at_start = whole.stored_before.get(usize::from(id)).copied().unwrap_or(0);
+            sketch.rect(bar(column(before, id), at_start), 0.0, kept_style);
 
             if servers <= MOST_SELECTABLE {
                 self.add_server_hit_area(sketch, column(after, id), id);
             }
+            // `gained` is the result of the handover, while the bar shows this moment.
             let gained = whole.gained[usize::from(id)].saturating_sub(self.tally.of(id).awaited);
-            let whole_bar = bar(column(after, id), self.held_by(id));
-            let (gained_part, kept_part) = whole_bar.split_top(pixels_each * gained as f32);
+            let held = self.held_by(id);
+            let kept = held.saturating_sub(gained).min(at_start);
+            let (gained_part, kept_part) =
+                bar(column(after, id), held).split_bottom(pixels_each * kept as f32);
             sketch.rect(kept_part, 0.0, kept_style);
             sketch.rect(gained_part, 0.0, Style::filled(Token::Blue));
         }
