@@ -6,6 +6,7 @@
 
 use super::{Extra, Length, Picture};
 use crate::names::colour_of;
+use crate::settings::{Settings, SideBySide};
 use crate::subjects::{self, phase_words};
 use crate::types::Phase;
 use crate::wording::length;
@@ -325,5 +326,10 @@ impl Diagram<World> for Timeline {
 
     fn is_below(&self) -> bool {
         true
+    }
+
+    /// Compared lags have their own curves over time, which need the room.
+    fn exists(&self, settings: &Settings) -> bool {
+        settings.side_by_side != SideBySide::Lags
     }
 }
