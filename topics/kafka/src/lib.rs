@@ -183,8 +183,8 @@ impl Explainer for World {
             },
             Correction {
                 what: "producers no longer stop after 40,000 records",
-                // No link below both numbers has reached that limit.
-                touches: &["rate>60", "span>600"],
+                // No other link has reached that limit.
+                touches: &["rate>600", "rate>60&span>60", "span>600"],
             },
         ],
     };
