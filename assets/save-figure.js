@@ -4,6 +4,7 @@
 const EXTRAS = /^(lessons\/|lesson-|algorithm-|prediction-|panels-|charts-|\w+_extras-)/;
 const OWN_LESSON = /^own_lesson-/;
 const OWN_FIGURE = /^own_figure-/;
+const CALCULATOR = /^calculator-/;
 const CHART = /^question_chart-/;
 // The modules that slides need besides those of a figure.
 const SLIDES = /^(screens|classroom)-/;
@@ -51,13 +52,15 @@ async function filledPage(emptyPage, needed, title, data) {
 }
 
 /** @param {SavedFigure} figure */
-export async function figureFile({ title, topics, hasExtras, hasOwnLesson, query, link, site }) {
+export async function figureFile({ title, topics, hasExtras, hasOwnLesson, isCalculator, query, link, site }) {
   const all = await siteFiles();
   const isOwnFigure = /[?&]figure[.=]/.test(link);
   const hasChart = /[?&]figure\.chart=/.test(link);
+  // A teacher's own lesson may have steps in a calculator.
+  const hasCalculator = isCalculator || hasOwnLesson;
   const needed = all.filter((file) => isForFigure(file, topics)).filter(({ name }) =>
     (hasExtras || !EXTRAS.test(name)) && (hasOwnLesson || !OWN_LESSON.test(name)) && (isOwnFigure || !OWN_FIGURE.test(name))
-    && (hasChart || !CHART.test(name)));
+    && (hasChart || !CHART.test(name)) && (hasCalculator || !CALCULATOR.test(name)));
   return filledPage(all.find(({ name }) => name.startsWith("saved-figure-")), needed, title, { figures: topics, query, link, site });
 }
 

@@ -33,6 +33,7 @@ interface SavedFigure {
   /** Whether it shows a lesson or a panel, and whether that lesson is a teacher's own. */
   hasExtras: boolean;
   hasOwnLesson: boolean;
+  isCalculator: boolean;
   query: string;
   link: string;
   site: string;

@@ -41,6 +41,7 @@ pub async fn save(
     frame: Frame,
     link: Link,
     lesson: Option<&Lesson>,
+    is_calculator: bool,
 ) -> String {
     // A teacher's own lesson may have steps in several explainers.
     let mut topics = vec![link.slug.as_str()];
@@ -52,6 +53,7 @@ pub async fn save(
         ("topics", topics.join(" ").into()),
         ("hasExtras", loading::topics::figure_needs_extras(frame.show, &link).into()),
         ("hasOwnLesson", lesson.is_some_and(|lesson| lesson.own.is_some()).into()),
+        ("isCalculator", is_calculator.into()),
         ("query", frame::write(&frame).into()),
         ("link", link::write(&link).into()),
         ("site", site.into()),

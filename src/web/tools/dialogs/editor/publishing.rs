@@ -89,6 +89,7 @@ impl Editor {
             self.frame(),
             self.link(),
             self.embedded_lesson(),
+            self.page.with_untracked(|state| state.has_text()),
         );
         spawn_local(async move {
             self.status.set(saving.await);
