@@ -191,7 +191,8 @@ impl PageState {
             self.answer(Answer::default());
             self.attempt_setting(spec.key, &value);
         } else {
-            let _ = self.change(Change::Setting(index, number));
+            self.runs.begin_setting(index, number);
+            self.recompute();
         }
     }
 

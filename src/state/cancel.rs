@@ -141,6 +141,16 @@ mod tests {
     }
 
     #[test]
+    fn a_setting_that_is_changed_while_a_question_opens_is_kept() {
+        let mut state = open_heavy("#/kafka");
+        state.ask(&questions::of(state.entry)[1]);
+        assert!(state.runs.is_busy());
+        set_consumers(&mut state, 7);
+        state.finish_work();
+        assert_eq!(state.run().setting_value(state.setting_index("consumers").unwrap()), 7);
+    }
+
+    #[test]
     fn actions_wait_for_a_heavy_change_without_blocking() {
         let mut state = open_heavy("#/kafka?consumers=2&t=1");
         set_consumers(&mut state, 3);

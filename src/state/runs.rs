@@ -39,6 +39,8 @@ pub(super) struct Pending {
     is_second_stale: bool,
     /// Where the user wants to be in a run that is still being opened.
     later_seek: Option<Micros>,
+    /// The index and the value of each setting that the user has changed meanwhile.
+    later_settings: Vec<(usize, i64)>,
     percent: Option<u8>,
 }
 
@@ -161,6 +163,15 @@ impl Runs {
     pub(super) fn begin_replacing_first(&mut self, opening: Box<dyn Opening>) {
         self.next_first = Some(opening);
         self.pending.later_seek = None;
+        self.pending.later_settings.clear();
+    }
+
+    /// Changes a setting of the first run, and of the one that is about to replace it.
+    pub(super) fn begin_setting(&mut self, index: usize, value: i64) {
+        let _ = self.first.begin(Change::Setting(index, value));
+        if self.is_replacing_first() {
+            self.pending.later_settings.push((index, value));
+        }
     }
 
     pub(super) fn is_replacing_first(&self) -> bool {
@@ -210,6 +221,9 @@ impl Runs {
         }
         if let Some(opening) = self.next_first.take() {
             self.first = self.pending.finish(opening);
+            for (index, value) in std::mem::take(&mut self.pending.later_settings) {
+                self.begin_setting(index, value);
+            }
         }
         if self.first.work() {
             return Some(self.first.progress());
