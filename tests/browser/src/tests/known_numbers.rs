@@ -65,9 +65,10 @@ fn one_press_switches_the_numbers(page: &mut Page) -> Result<()> {
 
 fn a_sized_group_opens_in_the_simulator(page: &mut Page) -> Result<()> {
     page.open("#/capacity?explore=kafka")?;
-    page.wait_text(".neighbours", "40 consumers")?;
+    page.wait_text(".neighbours", "This consumer group in the Kafka simulator")?;
     page.click(".neighbours a")?;
     page.wait_text("h1", "Your simulation")?;
     page.wait_for(".stage .live[aria-label*='40 partitions']")?;
+    page.wait_until("location.hash.includes('consumers=40&rate=30000')")?;
     page.assert_clean()
 }
