@@ -163,7 +163,7 @@ fn under_top_bar(topic: &Registration, page: &str, article: Html) -> String {
     written_page(page, div("reading").children([bar, main_of(slug).child(article)]))
 }
 
-/// A chapter's id is that of its step 1, wherever that step is.
+/// A chapter's id is the id of its step 1, wherever that step is.
 fn chapter_id(entry: &Entry, lesson: &Lesson) -> String {
     step_id(entry, lesson, StepName::DEFAULT)
 }

@@ -24,7 +24,7 @@ impl Form {
         View { text: TEXT, ..View::sized(self.width, self.height) }
     }
 
-    /// Text grows with the figure's width, as that of the still does.
+    /// Text grows with the figure's width, as the text of the still picture does.
     pub fn text_at(self, width: f32) -> f32 {
         (TEXT * width / self.width).max(SMALLEST_TEXT)
     }

@@ -256,7 +256,7 @@ fn practice_records() -> io::Result<String> {
         ),
     ];
     let mut records = String::new();
-    // These pages have no thumbnail, so each borrows that of a topic.
+    // These pages have no thumbnail, so each borrows a topic's thumbnail.
     for ((page, title, about, terms), pictured) in PAGES.into_iter().zip(TOPICS) {
         records +=
             &page_record(Kind::Other, &format!("#/{page}"), title, about, pictured.entry.meta.slug);

@@ -101,7 +101,8 @@ impl Memory {
     fn next_difficulty(&self, grade: f64) -> f64 {
         let difficulty = fraction(self.difficulty);
         let changed = difficulty + W[6] * (GOOD - grade) * (10.0 - difficulty) / 9.0;
-        // Every answer also pulls the difficulty slightly towards that of an easy exercise.
+        // Every answer also pulls the difficulty slightly towards the difficulty of an easy
+        // exercise.
         W[7] * first_difficulty(EASY) + (1.0 - W[7]) * changed
     }
 

@@ -9,7 +9,7 @@ use explainer::lesson::Task;
 /// If an option has more characters than this, each option gets a line of its own.
 const SHORT_OPTION: usize = 15;
 
-/// A button for each option. `names` are the proper names in the picture, such as those of servers,
+/// A button for each option. `names` are the proper names in the picture, such as servers' names,
 /// which a browser must not translate.
 pub fn options(ask: &Predict, names: &[String]) -> Html {
     let has_rows = ask.options.iter().any(|(label, _)| label.chars().count() > SHORT_OPTION);

@@ -143,7 +143,7 @@ impl PageState {
         result
     }
 
-    /// Replaces the first run by that of a link.
+    /// Replaces the first run by the run that a link describes.
     pub fn open_run(&mut self, link: &Link) {
         if self.lesson.own_figure.is_some() {
             // The messages were about the run before.

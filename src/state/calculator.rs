@@ -120,8 +120,8 @@ impl PageState {
         if !self.has_form() {
             return Some(why);
         }
-        // The limit above is that of the text that the form shows now, which may be another one: an
-        // interview has a design after its sheet. So try the text on a fresh run.
+        // The limit above applies to the text that the form shows now, which may be another text:
+        // an interview has a design after its sheet. So try the text on a fresh run.
         let (mut trial, _) = run.open_beside(&link::Link::default());
         trial.set_text(text);
         trial.data_missing_from_link()?;

@@ -37,7 +37,7 @@ impl PageState {
         });
     }
 
-    /// Whether the work under way is that of computing the run from before a cancelled change.
+    /// Whether a change was cancelled, and the run from before that change is now being computed.
     pub fn is_cancelling(&self) -> bool {
         self.is_cancelling
     }

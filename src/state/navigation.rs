@@ -209,7 +209,7 @@ impl PageState {
         open.is_some_and(|open| text == open.text || text == open.packed)
     }
 
-    /// Leaves the lesson, if the link is that of the user's suspended run. Returns whether it did.
+    /// Leaves the lesson, if the link describes the user's suspended run. Returns whether it did.
     fn go_to_explored(&mut self, link: &Link) -> bool {
         let link = &mut link.clone();
         link.parts

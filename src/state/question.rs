@@ -24,8 +24,8 @@ pub struct Asked {
     pub charted_key: &'static str,
 }
 
-/// Takes the question out of a link. A link without a run of its own gets that of its question, or
-/// of the first one.
+/// Takes the question out of a link. A link without a run of its own gets the run of its question,
+/// or of the first question.
 pub fn take_question(
     entry: &Entry,
     link: &mut Link,

@@ -20,7 +20,7 @@ pub fn write(pictures: &mut Pictures) -> Html {
     let picture =
         frame(pictures.add(&format!("front/{}", GROWTH.topic), scenes, &description)).child(links);
 
-    // The slider's stops are numbers of users. It begins at those of the figure's link.
+    // The slider's stops are numbers of users. It begins at the number in the figure's link.
     let first = GROWTH.link().parts.first().and_then(|(_, users)| users.parse().ok()).unwrap_or(1);
     let world = world_of(first);
     let limits = STAGES.iter().filter_map(|stage| world.users_for(stage));

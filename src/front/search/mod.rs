@@ -173,7 +173,7 @@ impl<'a> Hit<'a> {
         }
     }
 
-    /// The place of the answer: in an article, if that has it.
+    /// The place of the answer: in an article, if the article has the answer.
     pub fn address(&self) -> String {
         let page =
             self.passage.or(self.page.passages.first()).map_or("", |passage| passage.written);

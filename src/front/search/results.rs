@@ -10,7 +10,8 @@ const LEAST_SHARE: f64 = 0.6;
 /// A topic is a match if it has half the words of a query, or this many.
 const ENOUGH_WORDS: f64 = 2.0;
 
-/// What the scores of a page's topic and of the whole page count beside that of its best passage.
+/// The weights of the scores of a page's topic and of the whole page, relative to the score of its
+/// best passage.
 const TOPIC_WEIGHT: f64 = 0.7;
 const PAGE_WEIGHT: f64 = 0.5;
 /// Added for two words in a row that a title, search term or reader's question has in a row, too.

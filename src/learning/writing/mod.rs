@@ -232,7 +232,7 @@ impl Writing {
         });
     }
 
-    /// Changes the lecture's title, and that of a first slide which shows it.
+    /// Changes the lecture's title, and the first slide's title if the two are the same.
     pub fn rename(&mut self, title: String) {
         self.edit(Some("lecture's title"), |draft| {
             if begins_with_its_title(draft) {

@@ -83,7 +83,8 @@ impl Slider<'_> {
         }
     }
 
-    /// The position that a move such as `burst=9` gives it, if that is a move of this slider.
+    /// The position that a move such as `burst=9` gives this slider. `None` if the move is not for
+    /// this slider.
     fn position_after(&self, change: &str) -> Option<i64> {
         match self {
             Slider::Setting { spec, .. } => {

@@ -125,8 +125,8 @@ pub fn bind_local_links(root: &Bound) {
     }
 }
 
-/// Loads the images that name their file in `data-src` or `data-srcset`, as those of the single
-/// file do. Skips the placeholders of an article's figures, which that file lacks.
+/// Loads the images that name their file in `data-src` or `data-srcset`, as the images in the
+/// single-file edition do. Skips the placeholders of an article's figures, which that file lacks.
 pub fn load_pictures(root: &Bound) {
     let frame = handle::FRAME.selector();
     for (packed, attribute) in [("data-src", "src"), ("data-srcset", "srcset")] {

@@ -103,7 +103,7 @@ fn measure_module() -> Result<fn(&'static [Probe]) -> Measuring, SplitLoaderErro
     Ok(|probes| Box::new(begin(probes)))
 }
 
-/// Like `begin`, after loading the benchmarks' code. `None` if that fails.
+/// Like `begin`, after loading the benchmarks' code. `None` if the loading fails.
 pub async fn measure(probes: &'static [Probe]) -> Option<Measuring> {
     Some(measure_module().await.ok()?(probes))
 }

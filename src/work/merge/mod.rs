@@ -20,7 +20,7 @@ impl Merged {
     }
 }
 
-/// `base` is the version from which both sides have started, if that is known.
+/// `base` is the version from which both sides have started, if that version is known.
 pub fn merge(kind: Kind, base: Option<&str>, mine: &str, theirs: &str) -> Merged {
     if mine == theirs || base == Some(theirs) {
         return Merged::agreed(mine);

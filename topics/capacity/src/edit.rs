@@ -314,7 +314,7 @@ fn solution_text(literal: &Literal, found: f64, grows: bool, fits: &dyn Fn(f64) 
         return written(literal, low, high);
     }
 
-    // For a percentage near 100%, the digits that matter are those of its distance from 100%.
+    // For a percentage near 100%, the digits that matter are the digits of its distance from 100%.
     let rounded = if is_share && found > 0.9 {
         let rest_fits = |rest: f64| (0.0..=1.0).contains(&rest) && fits(1.0 - rest);
         1.0 - round_until_it_fits(1.0 - found, &rest_fits)

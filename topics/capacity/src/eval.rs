@@ -329,7 +329,7 @@ fn warnings(sheet: &Sheet, claims: &[Option<Claim>]) -> Vec<Option<String>> {
     doubts
 }
 
-/// The figure that a line's result is compared with: its own claim if that is wrong, or else a
+/// The figure that a line's result is compared with: its own claim if the claim is wrong, or else a
 /// `# published:` comment.
 fn figure_to_compare(sheet: &Sheet, line: usize, claim: Option<&Claim>) -> Option<Published> {
     let found = estimate::published(sheet, line);

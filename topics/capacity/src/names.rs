@@ -59,7 +59,7 @@ impl Wording {
         self.names.listed(RESULTS).get(index).filter(|own| *own != written).cloned()
     }
 
-    /// Puts the custom nouns into a text that has those of the sheet.
+    /// Puts the custom nouns into a text that has the sheet's nouns.
     pub fn shown(&self, text: &str) -> String {
         replace_words(
             text,

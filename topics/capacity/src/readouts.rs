@@ -15,7 +15,7 @@ use explainer::summary::{Better, ranked};
 use explainer::words::{number, shortened};
 use explainer::{Check, KeyResult, Ranked, Readout, Readouts, Verdict};
 
-/// The maximum number of results shown as readouts, apart from those of a kind of service.
+/// The maximum number of results shown as readouts, apart from the readouts of a kind of service.
 const MOST_READOUTS: usize = 4;
 /// The keys of the readouts for results whose names are not in the preset.
 const OWN_KEYS: [&str; MOST_READOUTS] = ["result-1", "result-2", "result-3", "result-4"];

@@ -13,7 +13,7 @@ use std::ops::Range;
 const ROUND_TENTHS: [u8; 10] = [10, 12, 15, 20, 25, 30, 40, 50, 60, 80];
 /// A slider reaches this many powers of ten to each side.
 const REACH: i32 = 2;
-/// A count up to this, such as that of copies, moves in steps of one.
+/// A count up to this, such as the number of copies, moves in steps of one.
 const SMALL_COUNT: u8 = 10;
 const PERCENTAGES: [f64; 23] = [
     0.01, 0.1, 0.5, 1.0, 2.0, 5.0, 10.0, 20.0, 30.0, 40.0, 50.0, 60.0, 70.0, 80.0, 90.0, 95.0,

@@ -57,7 +57,7 @@ impl KeySet {
     }
 }
 
-/// Generates `n` different keys that look like those of applications: `user:8812`, `cart:1047`.
+/// Generates `n` different keys that look like an application's keys: `user:8812`, `cart:1047`.
 pub fn generate_keys(n: u32, seed: u64) -> Rc<KeySet> {
     // The keys' numbers are below `modulus`. It is prime, so a fixed step visits every number once
     // before it cycles, and no key repeats.

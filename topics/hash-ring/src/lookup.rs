@@ -25,7 +25,7 @@ const RING_LENGTH: f64 = 18_446_744_073_709_551_616.0;
 #[derive(Clone, Debug, Hash, PartialEq, Eq)]
 pub enum Search {
     /// On a ring: the indices of the points that the binary search compared (its *probes*). The
-    /// last index is that of the point that the search found.
+    /// last index is the point that the search found.
     Binary(Vec<u32>),
     /// Without a ring: the computation in words, such as “0x2f61 mod 5 = 2”.
     Computed(String),

@@ -29,7 +29,7 @@ pub struct ResizeStep {
 }
 
 impl World {
-    /// Takes the first step, and schedules the others in place of those of an earlier resize.
+    /// Takes the first step, and schedules the others in place of the steps of an earlier resize.
     pub(super) fn resize(&mut self, at: Micros, size: u32) -> Result<(), String> {
         let size = within(size, 1..=LARGEST_SIZE, "the number of servers")? as usize;
         let present = self.live.len();

@@ -45,7 +45,7 @@ pub struct Server {
     pub owned_keys: u32,
     /// The server's load in requests per second.
     pub load: u64,
-    /// How many replicas the server holds, including those of the keys that it owns.
+    /// How many replicas the server holds, including the replicas of the keys that it owns.
     pub held_replicas: u32,
     /// When the server will fail if it stays overloaded. `None`: it is not overloaded.
     pub fails_at: Option<Micros>,

@@ -107,7 +107,7 @@ pub struct World {
     pub revision: u64,
 }
 
-/// This hash is the digest of a run, which tests compare with those of earlier releases.
+/// This hash is the digest of a run, which tests compare with the digests of earlier releases.
 impl Hash for World {
     fn hash<H: Hasher>(&self, state: &mut H) {
         (&self.servers, &self.live, &self.owners, &self.holders, &self.lost).hash(state);

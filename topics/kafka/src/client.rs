@@ -33,8 +33,8 @@ impl Client {
         }
     }
 
-    /// The client's defaults, as far as they differ from those of `Settings`. A test compares them
-    /// with the recording of the real clients in `tests/truth/clients.json`.
+    /// The client's defaults, as far as they differ from the defaults of `Settings`. A test
+    /// compares them with the recording of the real clients in `tests/truth/clients.json`.
     pub fn defaults(self) -> Vec<Assignment> {
         // Several clients share these.
         let latest = Setting::Reset.to(OffsetReset::Latest);

@@ -22,7 +22,7 @@ const STABLE_TIME: Micros = SECOND;
 /// The time between two calls of `continue_deploy`.
 const CHECK_INTERVAL: Micros = 100 * MS;
 
-/// The state of the latest deploy. The default is that of a run without one.
+/// The state of the latest deploy. The default stands for a run without one.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Deploy {
     pub began: Micros,
@@ -121,7 +121,7 @@ impl World {
         Ok(())
     }
 
-    /// Takes the deploy's next step if that is due, and schedules the next check.
+    /// Takes the deploy's next step if the step is due, and schedules the next check.
     pub(super) fn continue_deploy(&mut self) {
         // A deploy without a running consumer has nothing to do.
         if !self.deploy.is_under_way() {

@@ -329,8 +329,8 @@ impl SettingRules for Settings {
         values.extend([
             Setting::ReplicationFactor.to(1),
             Setting::ClientIds.to(ClientIds::Shared),
-            // Kafka has no defaults for the rest. These are those of a small service within one
-            // data centre.
+            // Kafka has no defaults for the rest. These values suit a small service within one data
+            // centre.
             Setting::NetworkLatency.to(1),
             Setting::Keys.to(1_000),
             Setting::Rate.to(100),

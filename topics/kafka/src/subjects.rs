@@ -107,7 +107,7 @@ impl Subjects for World {
     }
 
     /// The colour in which the picture shows a subject. Partitions and messages have the colour of
-    /// their consumer, and records that of their key.
+    /// their consumer, and records have the colour of their key.
     fn ink(&self, subject: Subject) -> Option<Token> {
         let index = index_of(subject)?;
         match SubjectKind::of(subject)? {

@@ -176,7 +176,7 @@ impl World {
     }
 
     /// The memory for the statuses that were waiting at an `earlier` checkpoint. Their chunks are
-    /// copied as the records are processed, with those of their neighbours.
+    /// copied as the records are processed, together with the neighbouring statuses.
     fn waiting_status_bytes(earlier: &World) -> usize {
         let Observer { fates, stats, .. } = &earlier.observer;
         let waiting = fates.len().saturating_sub(stats.delays.len());

@@ -129,7 +129,7 @@ impl Leg {
         self.concurrency != Concurrency::Serial
     }
 
-    /// The hardware that it waits for, if that is known.
+    /// The hardware that it waits for, if the hardware is known.
     pub fn site(&self) -> Option<Site> {
         if self.route.is_some() {
             return Some(Site::Earth);

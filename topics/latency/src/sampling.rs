@@ -70,8 +70,8 @@ impl RequestSamples {
         (&*self.text, self.numbers, self.seed) == (text, numbers, seed)
     }
 
-    /// Samples the next batch of requests. Returns `false` if that cannot change the results any
-    /// more.
+    /// Samples the next batch of requests. Returns `false` if more samples cannot change the
+    /// results any more.
     pub fn refine(&self) -> bool {
         self.has_unreported_samples.take() || (!self.needs_all.get() && self.sample_slice())
     }

@@ -434,8 +434,8 @@ impl World {
         self.setup.order.len().saturating_sub(1)
     }
 
-    /// Adds the caption of the current latency number, or that of the request if the run is about
-    /// it. A journey begins with the reader's own request.
+    /// Adds the caption of the current latency number, or the caption of the request if the run is
+    /// about a request. A journey begins with the reader's own request.
     fn announce(&mut self, at: Micros) {
         let is_about_request =
             !self.shows_numbers() || (self.events.is_empty() && self.is_own_journey());

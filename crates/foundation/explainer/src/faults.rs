@@ -80,7 +80,7 @@ pub struct Remedy {
     /// Completes the phrase “Same faults with …”, as “a strict quorum” does.
     pub name: String,
     pub settings: Vec<Assignment>,
-    /// `None` if the settings are not those of one product.
+    /// `None` if the settings do not belong to one product.
     pub recipe: Option<Recipe>,
 }
 

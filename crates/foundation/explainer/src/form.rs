@@ -317,7 +317,7 @@ impl Control {
 }
 
 impl Form {
-    /// The form's own controls, followed by those of the board's selected object.
+    /// The form's own controls, followed by the controls of the board's selected object.
     fn all_controls(&self) -> impl Iterator<Item = &Control> {
         let board_options = self.board.iter().flat_map(|board| &board.options);
         self.controls.iter().chain(board_options)

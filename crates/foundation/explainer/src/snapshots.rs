@@ -101,7 +101,7 @@ pub fn first_view(entry: &Entry) -> Box<dyn Player> {
     player
 }
 
-/// All snapshots of a topic: those of Explore, and then those of each lesson.
+/// All snapshots of a topic: first for Explore, and then for each lesson.
 pub fn all(entry: &Entry) -> Vec<Snapshot> {
     let mut snapshots = of_explore(entry);
     for lesson in archive::with_live_lessons(entry) {

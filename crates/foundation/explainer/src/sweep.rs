@@ -15,8 +15,8 @@ pub type Trial = Box<dyn Fn(usize, f64, u64) -> f64>;
 pub struct Samples {
     points: usize,
     rounds: usize,
-    /// The samples so far: those of the first round in the order of the points, then those of the
-    /// second, and so on.
+    /// The samples so far: the first round in the order of the points, then the second round, and
+    /// so on.
     pub values: Vec<f64>,
 }
 

@@ -21,7 +21,7 @@ const EMPTY_VALUES: [&str; 6] = ["none", "0", "0.0", "false", "[]", ""];
 /// The fields in which an API that answers in JSON reports an error.
 const ERROR_FIELDS: [&str; 6] =
     ["error", "errors", "error_code", "errorcode", "error_message", "errormessage"];
-/// How messages without a level begin: those of cqlsh, librdkafka, Elixir and redis-cli.
+/// How messages without a level begin in cqlsh, librdkafka, Elixir and redis-cli.
 const MESSAGE_PREFIXES: [&str; 8] =
     ["Warnings :", "%0|", "%1|", "%2|", "%3|", "%4|", "** (", "(error) "];
 /// librdkafka writes its level as a number, and this one is a warning.

@@ -86,7 +86,7 @@ fn is_command(line: &str) -> bool {
     ["curl ", "curl.exe ", "wget "].iter().any(|program| command.starts_with(program))
 }
 
-/// The text after a leading `>` or `<` that is a word of its own, unlike that of `<html>`.
+/// The text after a leading `>` or `<` that is a word of its own, unlike the `<` in `<html>`.
 fn after_arrow(line: &str, arrow: char) -> Option<&str> {
     let rest = line.strip_prefix(arrow)?;
     if rest.is_empty() || rest.starts_with(' ') { Some(rest.trim_start()) } else { None }

@@ -1,5 +1,5 @@
-//! Recognises a metric whose value is 0, such as `UnderMinIsrPartitionCount 0.0`. Its name may be
-//! that of an error, but the line says that this error did not happen.
+//! Recognises a metric whose value is 0, such as `UnderMinIsrPartitionCount 0.0`. Its name may name
+//! an error, but the line says that this error did not happen.
 
 const SEPARATORS: [char; 7] = [' ', '\t', ':', '=', '|', ',', '"'];
 /// The attributes of a JMX bean, which are printed between its name and the number.

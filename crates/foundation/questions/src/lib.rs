@@ -210,7 +210,7 @@ impl Setting {
         self.workload.as_ref().map_or(1, |workload| workload.runs)
     }
 
-    /// Whether the chart's number at its dot is that of the run in the picture, and no average of
+    /// Whether the chart's number at its dot comes from the run in the picture, and no average of
     /// other runs.
     pub fn is_of_picture(&self, metric: &Metric) -> bool {
         self.workload.is_none() && metric.with == Link::default()

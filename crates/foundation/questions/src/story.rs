@@ -30,7 +30,7 @@ impl Story {
 
 pub type TimedAction = (Micros, String);
 
-/// A run's actions, without those of the run at rest, divided at the story.
+/// A run's actions, without the actions of the run at rest, divided at the story.
 #[derive(Debug, Default)]
 pub struct Actions {
     /// All of them, if the run lacks the story.
@@ -126,7 +126,7 @@ impl Question {
         run.schema().iter().enumerate().filter_map(moved).collect()
     }
 
-    /// The settings of `run` as its actions have left them, with no actions but those of the run at
+    /// The settings of `run` as its actions have left them, with only the actions of the run at
     /// rest.
     pub fn at_rest_with_settings_of(&self, run: &dyn Player) -> Link {
         let mut link = Link { actions: self.run.actions.clone(), ..run.link() };
@@ -173,7 +173,7 @@ impl Question {
     }
 }
 
-/// Whether `actions` are those of the story, with the same intervals.
+/// Whether `actions` are the story's actions, with the same intervals.
 fn is_telling_of(story: &[TimedAction], actions: &[TimedAction]) -> bool {
     let (Some((written_start, _)), Some((start, _))) = (story.first(), actions.first()) else {
         return false;

@@ -1,6 +1,6 @@
 //! Why an entry was evicted, with the numbers needed to explain it to the user. `ago` is always
 //! measured in requests. Under W-TinyLFU, `its` is the estimated frequency of the evicted entry,
-//! and `other` that of the entry with which it competed.
+//! and `other` the estimated frequency of the entry with which it competed.
 
 use sim::decimal;
 

@@ -253,7 +253,7 @@ pub fn says(text: &str, list: &str) -> bool {
     words(text).any(|word| is_among(word, list))
 }
 
-/// Whether a text has no other words than those of a list.
+/// Whether every word of a text is in `list`, whose words are separated by spaces.
 pub fn says_only(text: &str, list: &str) -> bool {
     words(text).all(|word| is_among(word, list))
 }

@@ -24,7 +24,7 @@ pub fn rendezvous_score(node: &str, key: &[u8], seed: u32) -> u32 {
 /// which is between 0 and 1. Shares come out in proportion to the weights.
 ///
 /// Schindelhauer and Schomaker 2005, "Weighted Distributed Hash Tables" (logarithmic method); in
-/// this form by Resch (2015). The logarithm is that of `libm`, because native and wasm logarithms
+/// this form by Resch (2015). The logarithm comes from `libm`, because native and wasm logarithms
 /// differ in the last bits.
 pub fn weighted_rendezvous_score(node: &str, key: &[u8], seed: u32, weight: u32) -> f64 {
     weigh(rendezvous_score(node, key, seed), weight)

@@ -101,7 +101,7 @@ fn place_of(entry: &Entry, (lesson, step): (&str, StepName)) -> Option<Place> {
     Some(Place { lesson: archive::lesson_named(entry, lesson)?, step })
 }
 
-/// Whether a step has only a screen of its own. The address of step 1 is that of its chapter.
+/// Whether a step has only a screen of its own. Step 1 has the same address as its chapter.
 fn is_left_out(place: Place) -> bool {
     place.step != StepName::DEFAULT && place.get().is_some_and(|step| !step.is_in_article())
 }

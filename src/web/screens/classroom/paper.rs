@@ -25,8 +25,8 @@ pub fn prose_html(text: &str, readouts: &[Readout]) -> String {
     Words { readouts, run: None }.blocks(text).written()
 }
 
-/// A lesson's text for printing. The text of a built-in lesson is adapted to paper, and that of a
-/// teacher's own lesson is printed as it is.
+/// A lesson's text for printing. The text of a built-in lesson is adapted to paper, and the text of
+/// a teacher's own lesson is printed as it is.
 #[component]
 pub fn Printed(
     lesson: &'static Lesson,

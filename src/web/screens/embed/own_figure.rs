@@ -34,7 +34,7 @@ pub fn OwnFigure() -> impl IntoView {
     let link = page.link();
     let (figure, mut mistakes) = Figure::read(&link);
     let step = page.try_update(|state| {
-        // Steps are `'static`, like those of the built-in lessons.
+        // Steps are `'static`, like the steps of the built-in lessons.
         let step = &*Box::leak(Box::new(figure.step(state.run())));
         mistakes.extend(figure.mistakes(state.run()));
         state.messages.extend(mistakes);
@@ -127,8 +127,8 @@ fn before_arrow(reading: &Reading) -> String {
     reading.before.as_ref().map_or(String::new(), |before| format!("{before} → "))
 }
 
-/// The text “in the end …”, with a readout's final value. The unit is left out if it is that of the
-/// current value, so that the text fits a phone.
+/// The text “in the end …”, with a readout's final value. The unit is left out if the current value
+/// has the same unit, so that the text fits a phone.
 fn final_words(ShownResult { now, at_end }: ShownResult) -> String {
     let Some(at_end) = at_end else { return String::new() };
     let unit = if at_end.unit == now.unit { "" } else { at_end.unit };

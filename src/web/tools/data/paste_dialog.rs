@@ -68,7 +68,7 @@ fn slug_of(fragment: &str) -> String {
 /// The topics that can read a source, best fit first. Only its first `HEAD` bytes are examined.
 pub async fn offers_for(source: &Source) -> Result<Vec<Offer>, String> {
     let mut offers = recognition::of(&source.bytes(0, HEAD).await?);
-    // Among equally good offers, those of the open topic come first.
+    // Among equally good offers, the offers of the open topic come first.
     let open_slug = slug_of(&browser::fragment());
     offers.sort_by_key(|offer| {
         let is_open_topic = open_slug.split('/').next() == Some(offer.topic.slug);

@@ -3,7 +3,7 @@
 //!
 //! The work is done in small steps, so that the page stays responsive: first the reads of each key
 //! are counted, and then the trace is replayed at several cache sizes. A `line` is the index of one
-//! policy's curve, and `OPTIMAL` is that of Bélády's optimum.
+//! policy's curve, and `OPTIMAL` is the index for Bélády's optimum.
 
 use super::trace::Trace;
 use crate::model::curves::{Curves, LINES, OPTIMAL, line_name};

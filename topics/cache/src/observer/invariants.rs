@@ -62,8 +62,8 @@ fn link_to_node(naming: &Naming, id: NodeId) -> String {
 }
 
 impl Protocol {
-    /// Checks that a finished read has seen the writes that were acknowledged before it began:
-    /// those of all clients, and those of its own.
+    /// Checks that a finished read has seen the writes that were acknowledged before it began: the
+    /// writes of all clients, and the writes of its own client.
     pub(super) fn check_read(&mut self, at: Micros, read: &Request) {
         let freshness = &read.freshness.inner;
         self.check_read_has_seen(at, read, freshness.newest, Invariant::Fresh);

@@ -10,7 +10,7 @@ use crate::types::{ClientId, EntryState, OpKind, Outcome, Phase, Request};
 use crate::world::World;
 use explainer::words::{count, duration, number};
 
-/// The note about the shown action, if that starts no request.
+/// The note about the shown action, if the action starts no request.
 pub fn fault(picture: &Picture) -> Option<String> {
     let Picture { world, at, .. } = picture;
     Some(match world.shown_action()?.action {

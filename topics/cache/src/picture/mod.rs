@@ -203,7 +203,8 @@ impl<'a> Picture<'a> {
         let own = world.shown_requests();
         let hides_workload = !own.is_empty() && world.settings().workload_length() > 0;
 
-        // Each client shows one trip: that of the highlighted request, or else its newest.
+        // Each client shows one trip: the trip of the highlighted request, or else of the client's
+        // newest request.
         let highlighted = view.lit().and_then(|subject| request_of(world, subject));
         let candidates = if hides_workload { &own } else { &recent };
         let mut trips: Vec<Trip> = Vec::new();

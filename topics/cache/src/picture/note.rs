@@ -3,7 +3,7 @@
 //! value and a different one in the database.
 //!
 //! Keys are drawn as products on a shelf, and their values as prices. `sentences.rs` has the
-//! wording of most notes, and `action_note.rs` that of notes about the user's actions.
+//! wording of most notes, and `action_note.rs` the wording of notes about the user's actions.
 
 use super::action_note::{self, story};
 use super::sentences::{

@@ -13,7 +13,7 @@ use explainer::words::number;
 use sketch::sizes::{ICON, LINE_HEIGHT, THICK};
 use sketch::{Area, Em, Look, Path, Place, Point, Size, Sketch, Style, Text};
 
-/// From the middle of the road to that of a lane.
+/// The distance from the middle of the road to the middle of a lane.
 const LANE: Em = Em(0.45);
 const BACKGROUND_RADIUS: Em = Em(0.3);
 pub const MOST_TRAVELLERS: usize = 24;

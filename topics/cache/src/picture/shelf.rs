@@ -266,7 +266,7 @@ fn has_several_rows(cells: &[Area]) -> bool {
 }
 
 /// Labels the two ends of a single list in `row`, and points at the policy's hand. If the list has
-/// several rows, its last label goes into `bottom_line`, unless that is empty.
+/// several rows, its last label goes into `bottom_line`, unless that area is empty.
 fn draw_captions(
     sketch: &mut Sketch,
     policy: Policy,

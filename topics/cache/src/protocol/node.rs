@@ -318,7 +318,7 @@ impl Protocol {
     }
 
     /// If leases are enabled, takes the right to store a key that was just written from all loads
-    /// under way: the node's own, and those of clients.
+    /// under way: the node's own loads, and the clients' loads.
     pub(super) fn revoke_leases(&mut self, id: NodeId, key: KeyId) {
         if self.settings().loads != Loads::Lease {
             return;

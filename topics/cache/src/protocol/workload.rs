@@ -24,7 +24,7 @@ const KEYS_PER_HOT_KEY: u32 = 5;
 const HOT_SPOT_SHARE: Percent = Percent(80);
 /// The key that gets the extra requests of the setting `hot_key_share`.
 const HOT_KEY: KeyId = 0;
-/// Changes the run's seed into that of its warm-up.
+/// Changes the run's seed into the seed of its warm-up.
 const WARM_UP_SALT: u64 = 0x9e37_79b9_7f4a_7c15;
 
 /// Who has started a request or a burst.

@@ -47,7 +47,7 @@ fn line_style(line: usize) -> (Token, Option<(f32, f32)>) {
 }
 
 /// The miss-ratio curves in per cent, as far as they are computed. The curve of the `chosen` policy
-/// is bold, or else that of the optimum.
+/// is bold, or else the curve of the optimum.
 pub fn lines(curves: &Curves, chosen: Option<Policy>) -> Vec<Curve> {
     let mut lines = Vec::new();
     for line in 0..LINES {

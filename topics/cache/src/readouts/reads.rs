@@ -225,7 +225,8 @@ impl World {
         }
     }
 
-    /// The result and the latency of the user's latest request, if that is a read and has ended.
+    /// The result and the latency of the user's latest request, if the request is a read and has
+    /// ended.
     pub(super) fn add_latest_user_read(&self, readouts: &mut Vec<Readout>) {
         let Some(read) = self.latest_user_request().and_then(|id| self.request(id)) else { return };
         if read.kind != OpKind::Read || read.is_open() {

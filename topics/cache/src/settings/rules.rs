@@ -18,8 +18,8 @@ use sim::{Micros, SECOND};
 const LIVES_UNTIL_STEADY: Micros = 3;
 
 impl Settings {
-    /// Whether the workload ends too early for its shares to be those of a cache that has run for
-    /// long.
+    /// Whether the workload ends too early for its shares to match the shares of a cache that has
+    /// run for long.
     pub(crate) fn is_short_for_ttl(&self) -> bool {
         self.is_shorter_than(LIVES_UNTIL_STEADY * self.ttl.micros())
     }
@@ -320,8 +320,8 @@ impl SettingRules for Settings {
         caveats
     }
 
-    /// Most are those of a small service whose cache and database share a data centre; a product
-    /// adds its own. The time to live depends on the data, so it has no default.
+    /// Most values suit a small service whose cache and database share a data centre; a product
+    /// adds its own defaults. The time to live depends on the data, so it has no default.
     fn real_defaults(&self) -> RealDefaults {
         let mut values = vec![
             Setting::Capacity.to(1_000),

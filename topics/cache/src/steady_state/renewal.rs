@@ -3,8 +3,8 @@
 //!
 //! The key goes through *cycles*: it waits for a read, is loaded, and stays until it expires, is
 //! deleted or is evicted. By the renewal-reward theorem, the share of stale reads is their mean
-//! number in a cycle, divided by that of all reads. Every read that misses during a cycle's first
-//! load begins another one, and the value of the last load stays.
+//! number in a cycle, divided by the mean number of all reads in a cycle. Every read that misses
+//! during a cycle's first load begins another one, and the value of the last load stays.
 //!
 //! A read can be stale for four reasons:
 //!

@@ -3,15 +3,15 @@
 //! entry expires only after a gap without writes. It turns stale only if a client's load that lacks
 //! a write is stored after that write.
 //!
-//! As in `renewal.rs`, the averages are those of one *cycle*, from an expiry or eviction to the
+//! As in `renewal.rs`, the averages are taken over one *cycle*, from an expiry or eviction to the
 //! next. Times are in seconds, and rates are per second.
 
 use super::life::Life;
 use super::renewal::{Conditions, Reads, chance, mean_wait};
 use libm::exp;
 
-/// A load replaces a newer value if that was stored at most `window` seconds before it. `read_rate`
-/// must be above 0.
+/// A load replaces a newer value if the newer value was stored at most `window` seconds before the
+/// load's value. `read_rate` must be above 0.
 pub fn reads_of_key(
     conditions: &Conditions,
     window: f64,

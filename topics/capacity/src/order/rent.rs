@@ -76,7 +76,7 @@ impl Order {
     }
 }
 
-/// A formula for a missing price: that of a server, plus `data_price`.
+/// A formula for a missing price: the price of a server, plus `data_price`.
 fn suggested_price(eval: &Eval, server_price: usize, data_price: Option<f64>) -> Option<String> {
     let times = 1.0 + data_price.unwrap_or(0.0) / eval.number(server_price);
     if let Some(number) = edit::scaled(&eval.sheet, server_price, times) {

@@ -31,7 +31,7 @@ const YEAR_SECONDS: f64 = 365.0 * 86_400.0;
 struct Block {
     name: String,
     line: Option<usize>,
-    /// The share of the time that it is down, unless that is hidden or unknown.
+    /// The share of the time that it is down, unless the share is hidden or unknown.
     downtime: Option<f64>,
     /// How many of its parts must be up, if they are parallel.
     needed: Option<usize>,

@@ -323,7 +323,7 @@ impl<'a> Painter<'a> {
         (is_alike && self.eval.is_known(line)).then_some((baseline, found))
     }
 
-    /// A line's value in the baseline, if that is another.
+    /// A line's value in the baseline, if it is positive and differs from the current value.
     fn earlier(&self, line: usize) -> Option<f64> {
         let (baseline, found) = self.baseline_line(line)?;
         Some(baseline.number(found))

@@ -1,5 +1,5 @@
-//! Compares orders of magnitude: each quantity is a bar, and those of the same dimension share a
-//! logarithmic axis.
+//! Compares orders of magnitude: each quantity is a bar, and quantities of the same dimension share
+//! a logarithmic axis.
 
 use super::bars::{self, Bar};
 use super::diagram::titled;
@@ -22,7 +22,8 @@ pub fn draw(sketch: &mut Sketch, eval: &Eval, lit: Option<usize>, shows_publishe
             .filter(|figure| shows_published && !figure.agrees && figure.value > 0.0)
     };
 
-    // Prefer groups that compare something: only that of the selected line, or else all of them.
+    // Prefer groups that compare something: only the selected line's group if it does, or else all
+    // groups that do.
     let mut groups = groups(eval, lit);
     let compares =
         |group: &Vec<usize>| group.len() > 1 || group.iter().any(|line| published(*line).is_some());

@@ -104,7 +104,8 @@ impl Picture<'_> {
         }
     }
 
-    /// A server's name in its colour, cut to `width`. If that would be hard to read, it is black.
+    /// A server's name in its colour, cut to `width`. If the colour would be hard to read, the name
+    /// is black.
     pub(super) fn name_text(&self, sketch: &Sketch, id: u16, width: f32) -> Text {
         let ink = match self.icon_look(id) {
             Look::Down | Look::Ghost(_) => Token::Soft,

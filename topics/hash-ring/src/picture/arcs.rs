@@ -143,7 +143,7 @@ impl Picture<'_> {
         }
     }
 
-    /// Marks all points if they are asked for, and otherwise those of the highlighted server.
+    /// Marks all points if they are asked for, and otherwise the points of the highlighted server.
     fn draw_points(&self, sketch: &mut Sketch, ring: &Ring) {
         let points = self.world.placement.points();
         let shows_all = shows(self.view, Extra::Points) && points.len() <= MOST_ARCS;

@@ -29,8 +29,8 @@ const BELT_OUTSIDE: f32 = 0.87;
 /// How much larger a dot on the ring is if the latest change moved its key.
 const MOVED_SCALE: f32 = 1.25;
 
-/// A number from 0 to 1 that looks random, and is far from those of neighbouring indices: the
-/// fractional part of `index` times the golden ratio.
+/// A number from 0 to 1 that looks random, and is far from the numbers for neighbouring indices:
+/// the fractional part of `index` times the golden ratio.
 pub fn scattered(index: u32) -> f32 {
     index.wrapping_mul(0x9e37_79b9) as f32 / u32::MAX as f32
 }

@@ -330,7 +330,7 @@ impl Picture<'_> {
     }
 }
 
-/// “340 requests/s”, in red if that is too many.
+/// “340 requests/s”, in red if the server is overloaded.
 fn load_text(server: &Server) -> Text {
     let load = number(server.load);
     let text = Text::soft(&format!("{load} requests/s")).or(&format!("{load}/s"));

@@ -146,7 +146,7 @@ pub fn against_repeats(settings: &Settings) -> Vec<Remedy> {
         );
     let mut changes = vec![transactions];
     if let Some(idempotence) = idempotence {
-        // Its lines are among those of transactions already.
+        // Its lines are already among the lines for transactions.
         changes.push(with_instructions(idempotence, vec![recipes::idempotent_input()]));
     }
     vec![together(&changes)]

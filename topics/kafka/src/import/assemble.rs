@@ -87,7 +87,7 @@ impl Played {
     }
 
     /// The group's partitions in the order of the paste, then the others of its topics. Without a
-    /// group, those of all topics but Kafka's own.
+    /// group, the partitions of all topics but Kafka's own.
     fn choose_partitions(&mut self, first: &Snapshot, cluster: &Cluster) -> Vec<Key> {
         let of_group = partitions_of_group(first);
         let topics: BTreeSet<_> = of_group.iter().map(|(_, (topic, _))| topic).collect();

@@ -168,7 +168,7 @@ pub fn number(text: &str) -> Option<i64> {
     quantity::integer(text.strip_suffix(".0").unwrap_or(text), Separators::Printed)
 }
 
-/// The column whose name begins with this text, if that has at least two letters.
+/// The column whose name begins with this text, if the text has at least two letters.
 fn truncated_column(cell: &str) -> Option<Column> {
     if cell.len() < 2 {
         return None;

@@ -75,7 +75,7 @@ pub struct Snapshot {
     /// Whether only the warning of a rebalance names the group.
     pub is_named_by_warning: bool,
     pub listing: Option<Listing>,
-    /// Whether the rows follow those of an earlier run under the same header.
+    /// Whether the rows follow the rows of an earlier run under the same header.
     pub shares_header: bool,
     pub partitions: BTreeMap<Key, Partition>,
     pub members: BTreeMap<String, Member>,
@@ -201,7 +201,8 @@ impl Snapshot {
         states.find(|state| !settled.contains(&state.value)).map(|state| state.at)
     }
 
-    /// The number of consumers: as the paste counts them, or as it lists them if that is more.
+    /// The number of consumers: the count that the paste states, or the number of members that it
+    /// lists, whichever is larger.
     pub fn consumers(&self) -> u64 {
         self.member_count.map_or(0, |count| count.value).max(self.members.len() as u64)
     }

@@ -209,8 +209,8 @@ impl<'a> Picture<'a> {
         self.rows.iter().map(|(_, partition)| partition.log.len() as u64).max().unwrap_or(0)
     }
 
-    /// The number of cells that keeps the read head visible, and the committed offset if that is
-    /// shown, with one record before them.
+    /// The number of cells that keeps the read head visible, and also the committed offset where it
+    /// is shown, with one record before them.
     fn cells_needed(&self, partition: PartitionView, head: u64) -> u64 {
         let shows_commit = self.shows(Extra::CommittedOffsets) || self.shows(Extra::Lag);
         let oldest = if shows_commit { head.min(partition.done_to()) } else { head };

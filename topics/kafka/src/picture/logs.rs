@@ -142,8 +142,8 @@ impl Picture<'_> {
         sketch.label(name.then(tag), place);
     }
 
-    /// Whose read head is on a partition: its owner's, or that of the consumer who is about to get
-    /// it from a running one.
+    /// Whose read head is on a partition: the partition's owner, or else the consumer who is about
+    /// to get it from a running consumer.
     fn head_owner(&self, partition: PartitionView) -> Option<ConsumerId> {
         if let Some(owner) = partition.holder().owner() {
             return Some(owner);

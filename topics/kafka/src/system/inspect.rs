@@ -117,7 +117,7 @@ impl System {
             && self.consumers.iter().any(|consumer| is_rejoining(consumer))
     }
 
-    /// When a stopped consumer's process will start, if that is scheduled.
+    /// When a stopped consumer's process will start, if a start is scheduled.
     pub fn start_time(&self, id: ConsumerId) -> Option<Micros> {
         let consumer = self.consumer(id)?;
         if consumer.is_running() {

@@ -137,7 +137,7 @@ impl Walkthrough {
     }
 
     /// The text beside a line: what it computed in this step, or a variable's value afterwards.
-    /// Before the first step, variables are those of the actor `only`, if one is given.
+    /// Before the first step, it shows the variables of the actor `only`, if one is given.
     pub fn value(&self, step: Option<usize>, only: Option<Subject>, label: &str) -> String {
         let mut computed = values(self.lines_of(step), label);
         if computed.is_empty() {

@@ -103,7 +103,7 @@ fn as_markup(text: &str) -> String {
 }
 
 impl Figure {
-    /// The figure in a link. `None` if the link is that of a plain run or of a lesson.
+    /// The figure in a link. `None` if the link opens a plain run or a lesson.
     pub fn of(link: &Link) -> Option<Figure> {
         if !is_in(link) {
             return None;
@@ -307,7 +307,7 @@ impl Figure {
     fn step_controls(&self, run: &dyn Player) -> Vec<Control> {
         let mut controls = Vec::new();
         for control in self.controls.iter().filter(|control| control.error(run).is_none()) {
-            // A step reads every label as markup, except those of a toggle.
+            // A step reads every label as markup, except a toggle's label.
             let is_toggle = matches!(control.input(run.schema()), Ok(Input::Toggle { .. }));
             let label = if is_toggle { control.label.clone() } else { as_markup(&control.label) };
             controls.push(Control { target: control.target.clone(), label });

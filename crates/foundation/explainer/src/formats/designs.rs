@@ -13,7 +13,7 @@ pub struct DesignRules {
     pub defaults: &'static [(&'static str, &'static str)],
     /// Otherwise a crashed machine's work fails when it would have ended.
     pub crash_fails_work_at_once: bool,
-    /// Otherwise a goal for errors limits only those of all requests together.
+    /// Otherwise a goal for errors limits only the errors of all requests together.
     pub limits_errors_of_each_client: bool,
     /// Whether the usual goals include one for stale reads.
     pub limits_stale_reads: bool,

@@ -48,7 +48,7 @@ pub fn is_handwritten(query: &str) -> bool {
 }
 
 /// The link to open for one that compares or follows something, but has no run of its own. `None`
-/// if that opens the topic's defaults.
+/// if such a link opens the topic's defaults.
 pub fn with_implied_setting(link: &Link) -> Option<Link> {
     let setting = setting_of(&link.slug, &IMPLIED)?;
     Some(Link { parts: vec![setting], ..link.clone() })

@@ -247,7 +247,7 @@ pub fn is_needed_for_link(entry: &Entry, link: &Link) -> bool {
     let misses_step =
         |(slug, name): &(String, usize)| is_needed_for_step(entry, slug, StepName(*name));
     let misses_question = |(key, value): &(String, String)| {
-        // The question's name may be followed by that of a chart.
+        // The question's name may be followed by a chart's name.
         let name = value.split('.').next().unwrap_or_default();
         key == QUESTION_KEY && is_pending_with(entry, &format!("{QUESTION_KEY}={name}"))
     };

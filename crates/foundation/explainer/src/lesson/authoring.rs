@@ -123,7 +123,7 @@ pub fn choices_around(readout: &Readout, seed: usize) -> Vec<Choice> {
     values.into_iter().map(|value| choice_for(readout, value)).collect()
 }
 
-/// Three rising values, with the readout's own at the index `position` if that is possible.
+/// Three rising values, with the readout's own value at the index `position` where possible.
 fn values_around(readout: &Readout, position: usize) -> [f64; 3] {
     let value = readout.value.unwrap_or(0.0);
     let is_small_count = value.fract() == 0.0 && (0.0..=4.0).contains(&value);

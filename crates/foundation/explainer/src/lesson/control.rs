@@ -285,7 +285,7 @@ impl Attempt {
     }
 
     /// The earliest time at which the reader can act. An action removes all later ones from a run,
-    /// so it must not come before those of the step.
+    /// so it must not come before the step's own actions.
     pub fn earliest_action(&self) -> Micros {
         self.link.actions.last().map_or(0, |(at, _)| *at)
     }

@@ -2,7 +2,7 @@
 //!
 //! A [`Draft`] owns its texts, and may be unfinished. Publishing it leaks the texts, and gives a
 //! [`Lesson`] whose `&'static str`s the page can copy freely. The fields of a draft mean the same
-//! as those of `Lesson` and [`Step`], which document them.
+//! as the fields of `Lesson` and [`Step`], which document them.
 
 use super::{
     Control, Depth, Fact, Guess, IN_PRACTICE, Lesson, Own, Picture, Predict, RECAP, Step, StepKind,

@@ -77,8 +77,8 @@ pub fn files_in(bundle: &str) -> impl Iterator<Item = (&str, &str)> {
     })
 }
 
-/// Installs the lessons in a bundle as those of the topic `slug`. A lesson with a mistake is left
-/// out, and the mistake is returned.
+/// Installs the lessons in a bundle as the lessons of the topic `slug`. A lesson with a mistake is
+/// left out, and the mistake is returned.
 pub fn add(
     slug: &'static str,
     bundle: &'static str,

@@ -140,7 +140,7 @@ pub struct Step {
     /// answer. `[words](server-6)` links to an element of the picture; `{moved}` is the value of a
     /// readout at the end of the step.
     pub text: &'static str,
-    /// The slug of the step's topic. A step without a run borrows that of a neighbouring step,
+    /// The slug of the step's topic. A step without a run borrows the topic of a neighbouring step,
     /// because the page always has some run loaded.
     pub topic: &'static str,
     /// The step's settings and actions, in URL fragment syntax.
@@ -365,7 +365,8 @@ impl Lesson {
         self.file.starts_with("00-")
     }
 
-    /// The slug of a built-in lesson's topic. For a teacher's lesson, that of its first step.
+    /// The slug of a built-in lesson's topic. For a teacher's lesson, the slug of its first step's
+    /// topic.
     pub fn topic(&self) -> &'static str {
         self.steps.first().map_or("", |step| step.topic)
     }

@@ -59,7 +59,7 @@ impl Lesson {
         self.steps_by_name().last().map_or(StepName::DEFAULT, |step| step.name)
     }
 
-    /// The reading order for a reader who is at the step `current`. If that is an archived step, it
+    /// The reading order for a reader who is at the step `current`. If `current` is archived, it
     /// comes before its successor, or else last.
     pub fn order_around(&self, current: StepName) -> Vec<StepName> {
         let mut order: Vec<StepName> = self.steps.iter().map(|step| step.name).collect();
@@ -100,8 +100,8 @@ pub(super) fn check(draft: &Draft) -> Result<(), LineError> {
     Ok(())
 }
 
-/// Checks a lesson's names against those of its `archived` steps. Together, they must be 1, 2, 3
-/// and so on, because an embedding page counts through them.
+/// Checks the names of a lesson's steps against the names of its `archived` steps. Together, they
+/// must be 1, 2, 3 and so on, because an embedding page counts through them.
 #[cfg(not(target_arch = "wasm32"))]
 pub(super) fn faults(lesson: &Lesson, archived: &[Step]) -> Vec<LineError> {
     let used: Vec<StepName> = lesson.steps.iter().chain(archived).map(|step| step.name).collect();

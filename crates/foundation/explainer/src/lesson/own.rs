@@ -102,8 +102,8 @@ pub fn read(text: &str, topic: &str, explainers: &[&str]) -> Result<Draft, LineE
     }
 }
 
-/// The page always has some run loaded, so a slide without a run needs a topic, too. It gets that
-/// of the next step with a run, or else of the last such step, or else `fallback`.
+/// The page always has some run loaded, so a slide without a run needs a topic, too. It gets the
+/// topic of the next step with a run, or else of the last such step, or else `fallback`.
 fn assign_topics_to_slides(draft: &mut Draft, fallback: &str) {
     let last_with_run = draft.steps.iter().rfind(|step| step.has_run());
     let mut topic = last_with_run.map_or(fallback, |step| &step.topic).to_string();

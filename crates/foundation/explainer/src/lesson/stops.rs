@@ -66,7 +66,8 @@ impl<'a> Stops<'a> {
         (0..=self.last()).find(|position| self.action(*position) == action)
     }
 
-    /// The slider's position in a run: that of its latest matching action, or else the marked one.
+    /// The slider's position in a run: where the run's latest matching action has put it, or else
+    /// the marked position.
     pub fn position_in(&self, attempt: &Attempt) -> usize {
         let mut latest_first = attempt.link.actions.iter().rev();
         latest_first.find_map(|(_, action)| self.position_of(action)).unwrap_or(self.own)

@@ -49,7 +49,7 @@ pub fn minutes(lesson: &Lesson, pace: Micros) -> u32 {
     rounded_minutes(chapter_seconds(lesson, pace))
 }
 
-/// The time for the article's recap, which gathers those of its main chapters.
+/// The time for the article's recap, which gathers the recaps of its main chapters.
 fn recap_seconds(outline: Outline) -> u64 {
     outline.main.iter().map(|lesson| reading_seconds(&[lesson.recap])).sum()
 }

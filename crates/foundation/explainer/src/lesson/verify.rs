@@ -179,7 +179,8 @@ impl StepRun {
         faults
     }
 
-    /// The faults of the step's [`Variation`]. It is an error if that cannot be read or run at all.
+    /// The faults of the step's [`Variation`]. It is an error if the variation cannot be read or
+    /// run at all.
     fn faults_of_guess(&self, step: &DraftStep) -> Result<Vec<String>, String> {
         let Some(guess) = Variation::read(&step.metadata)? else { return Ok(Vec::new()) };
         let attempt = self.attempt_with(step, &guess.moves, &|_, _| Ok(()))?;

@@ -164,7 +164,7 @@ fn parse(typed: &str) -> Result<Vec<String>, String> {
     Ok(names)
 }
 
-/// The names that one item of a list gives: one, or those of a range.
+/// The names that one item of a list gives: a single name, or all names in a range.
 fn names_in_item(item: &str) -> Result<Vec<String>, String> {
     if item.chars().any(|letter| letter.is_control() || MARKUP.contains(letter)) {
         return Err(item_error(

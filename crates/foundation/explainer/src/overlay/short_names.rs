@@ -83,7 +83,7 @@ impl ShortNames {
     }
 
     /// Adds the level in which each member has the name `form(member)`, if these names are
-    /// distinct, not empty, and shorter than those of the last level.
+    /// distinct, not empty, and shorter than the names of the last level.
     fn try_level(&mut self, form: &dyn Fn(usize) -> String) {
         let Some(last) = self.levels.last() else { return };
         let level: Vec<_> = (0..last.len()).map(form).collect();
@@ -120,7 +120,7 @@ impl ShortNames {
     }
 }
 
-/// The names whose first eight letters are those of `name`, each once.
+/// The names that begin with the same eight letters as `name`, each once.
 fn names_beginning_like(name: &str, names: &[String]) -> Vec<String> {
     const START_LETTERS: usize = 8;
     let mut prefixes = name.char_indices().map(|(offset, _)| &name[..offset]);

@@ -43,7 +43,7 @@ pub struct Finding {
     /// What the paste shows, and the likely causes. It tells nobody to do anything.
     pub reason: String,
     pub advice: Vec<Advice>,
-    /// The lesson step that teaches it, such as `kafka/order.1`. By default, that of the first
+    /// The lesson step that teaches it, such as `kafka/order.1`. By default, the step of the first
     /// field in its evidence.
     pub lesson: Option<&'static str>,
     pub evidence: Vec<Evidence>,

@@ -23,7 +23,7 @@ pub struct Suggestion {
 pub struct Interpretation {
     /// `None` if the setting stays as it is.
     pub value: Option<i64>,
-    /// How the text was read, or why it was not. Empty if that is obvious.
+    /// How the text was read, or why it was not. Empty if the reading is obvious.
     pub message: String,
     pub suggestions: Vec<Suggestion>,
 }

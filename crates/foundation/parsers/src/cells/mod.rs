@@ -9,7 +9,7 @@ mod csv;
 
 pub(crate) use csv::CsvRecord;
 
-/// The vertical bar of ASCII, followed by those of box drawings.
+/// The vertical bar of ASCII, followed by the vertical bars of box drawings.
 pub(crate) const BARS: [char; 5] = ['|', '│', '┃', '┆', '║'];
 /// Anything wider is not taken for a table.
 pub(crate) const MOST_COLUMNS: usize = 500;
@@ -91,7 +91,7 @@ impl Separator {
     }
 }
 
-/// The bars that separate the cells of a line: those of box drawings, or `|`. Bars of the other
+/// The bars that separate the cells of a line: either box-drawing bars or `|`. Bars of the other
 /// kind belong to a cell.
 fn bars_of(line: &str) -> &'static [char] {
     let (ascii, box_drawing) = BARS.split_at(1);

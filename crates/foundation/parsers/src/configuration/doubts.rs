@@ -71,7 +71,7 @@ pub fn add_doubts<S: SettingRules>(
     }
 }
 
-/// The key of the setting that a statement is about, or `ANY_SETTING` if that is not known.
+/// The key of the setting that a statement is about, or `ANY_SETTING` if the setting is not known.
 fn setting_key_of<S: SettingRules>(statement: &Statement) -> &'static str {
     let real_names = S::real_names();
     let real_name = real_names.iter().find(|real| real.name == statement.name);

@@ -158,7 +158,7 @@ impl<S: SettingRules> Configuration<S> {
                 self.stated.iter().any(|later| later.key == assignment.key && later != assignment)
             });
             if loses_conflict || disagrees_with_later {
-                // The two values may be those of two producers or profiles, so the setting stays in
+                // The two values may belong to two producers or profiles, so the setting stays in
                 // doubt.
                 let keys = match conversion {
                     Conversion::Unmodelled(keys, _) => std::mem::take(keys),

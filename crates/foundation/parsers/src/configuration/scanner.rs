@@ -9,7 +9,7 @@ use super::values::NameInContext;
 use explainer::own_data::{Span, Text, offset_in};
 use std::collections::BTreeMap;
 
-/// Longer names are not those of settings. The limit keeps the scan linear.
+/// No setting has a longer name. The limit keeps the scan linear.
 const MOST_NAME_BYTES: usize = 150;
 const MOST_PARENTS: usize = 4;
 const LINE_COMMENT_STARTS: [&str; 6] = ["#", "//", "-- ", ";", "!", "%% "];
@@ -35,9 +35,9 @@ pub struct Entry {
     pub at: Span,
     /// Whether the name is the first word of its line.
     pub begins_line: bool,
-    /// Whether the name is that of a method or program, as in `settings.put(…)`.
+    /// Whether the name belongs to a method or program, as in `settings.put(…)`.
     pub is_call: bool,
-    /// Whether the name is that of a placeholder, as `ACKS` is in `${ACKS:all}`.
+    /// Whether the name names a placeholder, as `ACKS` does in `${ACKS:all}`.
     pub is_placeholder: bool,
     /// Whether the value cannot be a variable: it is a number, is quoted, or ends a line of
     /// properties or YAML.

@@ -118,7 +118,7 @@ pub struct KnownNames {
 }
 
 impl KnownNames {
-    /// `spellings` are those of `Dialect::spellings`.
+    /// `spellings` comes from `Dialect::spellings`.
     pub fn new(real_names: &[RealName], spellings: &[&'static str]) -> KnownNames {
         let lists = real_names.iter().map(|real| real.name).chain(spellings.iter().copied());
         let mut by_normalised_spelling = BTreeMap::new();

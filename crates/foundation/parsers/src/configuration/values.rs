@@ -14,7 +14,7 @@
 use super::CodeLine;
 use super::spelling::words;
 
-/// Longer values are not those of settings. The limits keep the scan linear.
+/// No setting has a longer value. The limits keep the scan linear.
 const MOST_VALUE_BYTES: usize = 400;
 const MOST_VALUE_LINES: usize = 12;
 /// Chats and word processors turn straight quotes into curly ones.
@@ -59,12 +59,12 @@ impl<'a> NameInContext<'a> {
         Some(value.into())
     }
 
-    /// Whether the name is that of a placeholder, as `ACKS` is in `${ACKS:all}`.
+    /// Whether the name names a placeholder, as `ACKS` does in `${ACKS:all}`.
     pub fn is_placeholder(&self) -> bool {
         self.before.ends_with("${")
     }
 
-    /// Whether the name is that of a method or a program, as in `settings.put(…)`, `rows.each do`
+    /// Whether the name belongs to a method or a program, as in `settings.put(…)`, `rows.each do`
     /// or `redis-cli -c`.
     pub fn is_call(&self) -> bool {
         let argument = self.after.strip_prefix(' ').unwrap_or_default();

@@ -179,8 +179,8 @@ impl<S: SettingRules> Product<S> {
         };
 
         let states_settings = before.iter().chain([&after]).any(|side| side.taken_count() > 0);
-        // Code that creates a client and sets nothing is a configuration, too: that of the client's
-        // defaults.
+        // Code that creates a client and sets nothing is a configuration, too: it consists of the
+        // client's defaults.
         let shows_client =
             self.clients.as_ref().is_some_and(|clients| (clients.detect)(text).is_some());
         let has_settings = states_settings || (errors.is_empty() && shows_client);
@@ -282,8 +282,9 @@ fn line_numbers(errors: &[Occurrence]) -> BTreeSet<u32> {
     errors.iter().flat_map(|error| &error.lines).map(|at| at.line).collect()
 }
 
-/// The first error that has a script, among those of the highest rank. `errors` are sorted by rank.
-/// One of a lower rank is a symptom, whose run would show another cause than the log names.
+/// The first error that has a script, among the errors of the highest rank. `errors` are sorted by
+/// rank. An error of a lower rank is a symptom, whose run would show another cause than the log
+/// names.
 fn error_to_simulate(errors: &[Occurrence]) -> Option<&Occurrence> {
     let highest_rank = errors.first()?.error.rank;
     let mut foremost = errors.iter().take_while(|found| found.error.rank == highest_rank);

@@ -1,9 +1,9 @@
 //! Reads the rows of a tool's report, such as the result of a query in psql, by their column names.
 //!
-//! The names are known beforehand: they are those of the *fields* in the topic's `Import::fields`,
-//! each of which may have several names. Unlike `records`, this module does not guess what a column
-//! means, and a paste may have several results in different formats: drawn tables, CSV, psql's
-//! expanded records, and JSON. [`tables`] is the entry point.
+//! The names are known beforehand: they are the names of the *fields* in the topic's
+//! `Import::fields`, each of which may have several names. Unlike `records`, this module does not
+//! guess what a column means, and a paste may have several results in different formats: drawn
+//! tables, CSV, psql's expanded records, and JSON. [`tables`] is the entry point.
 
 mod json;
 mod scanner;

@@ -88,7 +88,7 @@ impl Answer {
     }
 
     /// The lesson step that teaches a finding, such as `kafka/order.1`. If the finding names none,
-    /// it is that of the first field in its evidence that has one.
+    /// it is the step of the first field in its evidence that has one.
     pub fn lesson(&self, finding: &Finding) -> Option<&'static str> {
         /// Further cells are mostly of the same field, and each takes a search through all marks.
         const MOST_CELLS: usize = 8;

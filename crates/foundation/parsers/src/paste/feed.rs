@@ -169,7 +169,7 @@ impl Feed {
         Ok(reading)
     }
 
-    /// Ends the input. `kind` is the index of the import among those of its topic.
+    /// Ends the input. `kind` is the index of the import among its topic's imports.
     pub fn finish(mut self, kind: usize) -> Answer {
         if !self.partial_line.is_empty() && !self.has_stopped() {
             self.end_line("");

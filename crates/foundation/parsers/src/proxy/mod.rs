@@ -97,7 +97,7 @@ pub struct Limit {
     /// The variables by which requests are counted together, such as `$binary_remote_addr`.
     pub key: String,
     pub kind: LimitKind,
-    /// The position of the directive that applies it, or else that of the zone.
+    /// The position of the directive that applies it, or else the position of the zone.
     pub at: Span,
     pub zone_at: Span,
     pub rate_at: Span,

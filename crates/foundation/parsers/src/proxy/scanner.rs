@@ -235,7 +235,7 @@ fn split_at_closing_quote(text: &str, quote: char) -> (&str, &str) {
 
 /// A word ends at a space, a semicolon or a brace, except within `${variable}` or a template's tag.
 fn split_bare_word(text: &str) -> (&str, &str) {
-    // The previous character, unless that was escaped or in a tag.
+    // The previous character, unless it was escaped or in a tag.
     let mut previous = None;
     let mut is_in_variable = false;
     let mut end_of_tag = 0;

@@ -13,7 +13,7 @@ pub enum Balancer {
 impl Balancer {
     pub const ALL: [Balancer; 3] = [Balancer::Envoy, Balancer::Haproxy, Balancer::Aws];
 
-    /// The response time in a line, if that is in this balancer's format.
+    /// The response time in a line, if the line is in this balancer's format.
     pub fn response_time(self, line: &str) -> Option<&str> {
         match self {
             Balancer::Envoy => Some(EnvoyLine::of(line)?.duration),

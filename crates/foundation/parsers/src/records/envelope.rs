@@ -147,7 +147,7 @@ impl Candidate {
         inner.path.len() > self.path.len() && inner.path.starts_with(&self.path)
     }
 
-    /// Whether these are no records, but envelopes around those of `inner`.
+    /// Whether these are no records, but envelopes around the records of `inner`.
     fn is_envelope_of(&self, inner: &Candidate) -> bool {
         // Elasticsearch's `_source` is the content of a record.
         if !self.encloses(inner) || inner.path.contains("._source.") {

@@ -307,7 +307,7 @@ impl Json {
         self.column_names.push(name);
     }
 
-    /// Emits the record, if that is the value which has just ended.
+    /// Emits the record, if the value that has just ended is a record.
     fn end_value(&mut self, on_record: &mut dyn FnMut(&Members)) {
         if self.path != self.records_path {
             return;

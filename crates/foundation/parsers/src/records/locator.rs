@@ -93,8 +93,8 @@ impl Locator {
         self.has_seen_header = true;
     }
 
-    /// Marks the record that ends in this line. Returns the spans of its values, and then those of
-    /// their names.
+    /// Marks the record that ends in this line. Returns the spans of its values, and then the spans
+    /// of their names.
     pub fn mark_record(&mut self, line: Line, row: &Row) -> Vec<(Place, Span)> {
         let Some(line_range) = markable_range(line) else { return Vec::new() };
         let paste = line.paste;
@@ -220,8 +220,8 @@ impl Locator {
         })
     }
 
-    /// Finds a value, and its name if that is just before it. A query's reply may list the names
-    /// elsewhere.
+    /// Finds a value, and its name if the name is just before it. A query's reply may list the
+    /// names elsewhere.
     fn find_named(
         &mut self,
         paste: &Text,

@@ -17,10 +17,10 @@ pub struct Meaning {
     weak: &'static str,
 }
 
-/// The first rank of names that are recognised only by their last word. Lower ranks are those of
+/// The first rank of names that are recognised only by their last word. Lower ranks belong to
 /// whole, reliable names.
 pub const BY_LAST_WORD: usize = 100;
-/// Ranks from this number on are those of names that often mean something else.
+/// Ranks from this number on belong to names that often mean something else.
 pub const WEAK: usize = 200;
 
 /// When something happened.
@@ -188,7 +188,7 @@ impl Meaning {
     }
 }
 
-/// Whether a name is that of a time, a size, a status or something else that is neither a key nor a
+/// Whether a name stands for a time, a size, a status or something else that is neither a key nor a
 /// client.
 pub fn is_other(name: &str) -> bool {
     [TIME, GAP, SIZE, OPERATION, DELAY, COUNT, OTHER].iter().any(|meaning| meaning.fits(name))

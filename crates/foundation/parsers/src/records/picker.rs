@@ -50,8 +50,8 @@ pub struct Picker {
 }
 
 impl Picker {
-    /// Begins a new record of decisions. The user is shown that of the last picker of a text, even
-    /// if the text is then refused.
+    /// Begins a new record of decisions. The user is shown the decisions of the last picker of a
+    /// text, even if the text is then refused.
     pub fn new(sample: &Sample, text: &Text) -> Picker {
         let format = sample.format_in_words();
         text.interpretation.replace(Interpretation { format, ..Interpretation::default() });

@@ -196,7 +196,7 @@ fn reads_what_it_writes(design: &Design, clients: usize) -> bool {
     read & written != 0
 }
 
-/// For each part, those of `targets` that a request reaches from there on every path.
+/// For each part, the parts in `targets` that a request reaches from there on every path.
 fn always_reached(design: &Design, targets: topology::Parts, op: Op) -> Vec<topology::Parts> {
     let mut reached: Vec<_> = (0..design.parts.len()).map(|part| targets & (1 << part)).collect();
     // Each round carries the result one wire further back, and no path has more wires than this.

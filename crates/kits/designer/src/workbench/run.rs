@@ -235,7 +235,8 @@ impl Run {
         while self.can_run() && self.engine.now() < to {
             let next_second = (self.engine.now() + 1).next_multiple_of(SECOND);
             self.engine.advance(next_second.min(to));
-            // A second's event comes before that of a fault at its end, which is the newer news.
+            // A second's event comes before the event of a fault at the second's end, because the
+            // fault is newer.
             self.report_log(next_second - 1);
             if next_second <= to {
                 self.report_second(next_second);

@@ -101,7 +101,8 @@ pub struct Curves {
 /// What the backward pass knows about the part of the trace that it has already seen.
 #[derive(Default)]
 struct Lookahead {
-    /// For each key, the index of its next request if that is a read, and otherwise `NEVER`.
+    /// For each key, the index of its next request if that request is a read, and otherwise
+    /// `NEVER`.
     next_use: Vec<u32>,
     /// For each key, the number of its next read, counting only the trace's reads. Empty if the
     /// trace only reads, because this would equal `next_use`.

@@ -88,7 +88,8 @@ impl Cache {
     }
 
     /// The paper's REPLACE: turns the oldest entry of T1 into a ghost if T1 exceeds its target, and
-    /// otherwise that of T2. If one of them is empty, the other has to give up an entry.
+    /// otherwise the oldest entry of T2. If one of the lists is empty, the other has to give up an
+    /// entry.
     pub(super) fn arc_replace(&mut self, tie_break: TieBreak, evicted: &mut Evictions) {
         // `arc_trim_ghosts` limits the ghost lists afterwards.
         const UNLIMITED: u64 = u64::MAX;

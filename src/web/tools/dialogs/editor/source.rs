@@ -28,7 +28,8 @@ pub struct Source {
     pub figure: Figure,
     /// The link to the open lesson, for embedding the whole of it.
     pub lesson: Option<Link>,
-    /// When the actions so far have had their effect, if that is later than the moment on the page.
+    /// When the actions so far have had their effect, if that time is later than the moment on the
+    /// page.
     pub settled: Option<Micros>,
     is_own_lesson: bool,
     /// Identifies the topic, step or reopened figure. In one tab, each has a draft of its own,

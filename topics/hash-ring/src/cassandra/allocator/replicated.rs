@@ -146,8 +146,8 @@ impl Ring {
         effects
     }
 
-    /// By how much a new token lowers the squared distances from the ideal span: those of single
-    /// tokens, and those of the nodes' mean spans. The newcomer's mean counts with
+    /// By how much a new token lowers the squared distances from the ideal span: the distances of
+    /// single tokens' spans, and of the nodes' mean spans. The newcomer's mean counts with
     /// `newcomer_weight`, which grows to 1 with its last token.
     fn gain(&self, new: Token, newcomer_weight: f64) -> f64 {
         let error = |span: f64| (span - self.ideal_span) * (span - self.ideal_span);

@@ -38,8 +38,8 @@ pub fn without_number(line: &str) -> Option<&str> {
     rest.trim_start_matches(|c: char| c.is_ascii_digit()).strip_prefix(") ").map(str::trim_ascii)
 }
 
-/// The string in double quotes at the start of a text, and what follows it. Escapes are those of
-/// redis-cli.
+/// The string in double quotes at the start of a text, and what follows it. It may have the escapes
+/// that redis-cli writes.
 fn unquoted(text: &str) -> Option<(Vec<u8>, &[u8])> {
     let mut bytes = text.strip_prefix('"')?.as_bytes().iter();
     let mut key = Vec::new();

@@ -71,7 +71,7 @@ pub fn read(text: &Text) -> Result<Reading, String> {
 
     let mut findings = keyspace::mismatches(&cluster, text);
     findings.extend(rules::findings(&cluster));
-    // A row that could not be read may be that of the very node that is down.
+    // A row that could not be read may describe the very node that is down.
     let checked_states: &[&str] = if cluster.has_rejected_rows {
         &[]
     } else {

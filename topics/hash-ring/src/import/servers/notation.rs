@@ -4,7 +4,7 @@ use link::shorten;
 use quantity::{Notation, Separators, Unit};
 use sim::decimal;
 
-/// Whether a status of kubectl, Docker or Consul is that of a working server: “2/2”, “Up 2 hours”,
+/// Whether a status of kubectl, Docker or Consul describes a working server: “2/2”, “Up 2 hours”,
 /// “alive”.
 pub fn is_working(status: &str) -> bool {
     const WORKING: [&str; 10] =

@@ -67,7 +67,7 @@ impl Layout {
         ring
     }
 
-    /// The stacks are in a card, and those of hash mod N in a second one.
+    /// The stacks are in a card, and the stacks of hash mod N in a second one.
     fn divide_for_stacks(&mut self, sketch: &Sketch, view: &View, room: Area) -> Area {
         let gap = sketch.space.medium;
         let rest = Track::rest();

@@ -124,7 +124,7 @@ impl Picture<'_> {
         let relieved_rack = self.relieved_rack_suffix();
         let in_time = format!("in ≥\u{a0}{time}");
         let wordings = if self.world.totals.changes > 1 {
-            // The number must not pass for that of all changes.
+            // The number must not be mistaken for the total of all changes.
             vec![
                 format!("streamed in the last change, in at least {time}{relieved_rack}"),
                 format!("in the last change, {in_time}"),

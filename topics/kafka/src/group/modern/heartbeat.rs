@@ -57,7 +57,7 @@ impl Modern {
         self.reconcile(now, &mut member, has_new_subscription, owned.as_deref());
 
         // A member sends all fields when it joins or after an error, and then gets its assignment
-        // even if that has not changed.
+        // even if the assignment has not changed.
         let needs_assignment = has_all_fields(request) || member.assigned != before.assigned;
         let answer = ConsumerAnswer {
             error: Error::None,

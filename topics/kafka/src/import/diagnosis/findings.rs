@@ -48,7 +48,7 @@ pub fn all(configuration: &Configuration<Settings>, text: &Text) -> Vec<Finding>
     findings
 }
 
-/// Whether a name in code is that of a call that commits offsets, such as `session.Commit` or
+/// Whether a name in code belongs to a call that commits offsets, such as `session.Commit` or
 /// `sendOffsets`.
 fn commits_offsets(name: &str) -> bool {
     let method = words(name.rsplit('.').next().unwrap_or_default());

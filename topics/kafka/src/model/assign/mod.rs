@@ -124,7 +124,7 @@ pub fn assign(assignor: Assignor, topics: &[Topic], members: &[Member]) -> Vec<V
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Details<'a> {
     /// The order in which a server's assignor iterates over topics. If it is `None`, the order is
-    /// that of a Java hash set of the topics' ids.
+    /// the iteration order of a Java hash set of the topics' ids.
     pub topic_order: Option<&'a [u16]>,
     /// For the sticky assignor: the generation with which each member joined, if it differs from
     /// the generation of its claims. A member that was removed from the group joins with −1, and

@@ -9,7 +9,7 @@ use super::Partition;
 use crate::types::{BrokerId, Record, record_count};
 use explainer::impossible;
 
-/// How a partition's log has changed by adopting that of a new leader.
+/// How a partition's log has changed by adopting the log of a new leader.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub(super) struct LogChange {
     /// The records that the new leader lacks.

@@ -94,7 +94,8 @@ impl Consumer {
     /// Whether the consumer sends no heartbeats while it processes a record.
     ///
     /// KafkaJS has a fetcher for each broker, which sends heartbeats between its fetches. All wait
-    /// for the handler, except that of a broker which leads none of the consumer's partitions.
+    /// for the handler, except the fetcher for a broker which leads none of the consumer's
+    /// partitions.
     pub fn is_silent_at_work(&self, settings: &Settings, cluster: &Cluster) -> bool {
         let mut serving = cluster.broker_ids().filter(|broker| cluster.serves(*broker));
         settings.can_fall_silent_at_work()

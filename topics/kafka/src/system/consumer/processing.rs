@@ -171,7 +171,7 @@ impl Consumer {
 }
 
 /// The time for `count` records, which is uniformly distributed around its mean. Their deviations
-/// partly cancel out, so that of the sum grows only with the square root of their number.
+/// partly cancel out, so the deviation of the sum grows only with the square root of their number.
 fn random_processing_time(count: u32, cx: &mut Context) -> Micros {
     let each = cx.settings.processing_time;
     let Percent(spread) = cx.settings.processing_spread;

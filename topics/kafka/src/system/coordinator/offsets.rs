@@ -16,8 +16,8 @@ pub struct Offsets {
 pub struct GroupOffset {
     /// `None`: nothing is committed yet.
     pub committed: Option<u64>,
-    /// The offset at which the log was truncated, if that is below the committed offset. The next
-    /// consumer of the partition begins to read there, and the next commit clears this field.
+    /// The offset at which the log was truncated, if this offset is below the committed offset. The
+    /// next consumer of the partition begins to read there, and the next commit clears this field.
     pub truncated_at: Option<u64>,
 }
 

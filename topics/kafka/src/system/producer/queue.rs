@@ -42,7 +42,7 @@ pub enum SendState {
 /// A record that the producer is still trying to deliver.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct PendingRecord {
-    /// Its time is that of its creation.
+    /// The record's time is when it was created.
     pub record: Record,
     pub state: SendState,
     /// When the record was last sent.

@@ -88,7 +88,7 @@ fn undefined_zone(usage: &Directive, name: &str) -> Mistake {
     (usage.line, why)
 }
 
-/// `block` is that of the usage, or of the zone if that is unused.
+/// `block` is the block that contains the usage, or the zone's block if the zone is unused.
 fn parse_limit(
     tree: &Tree,
     block: usize,

@@ -109,8 +109,8 @@ fn is_private_address(value: &str) -> bool {
     address.is_some_and(|address| address.is_private() || address.is_loopback())
 }
 
-/// Whether the addresses that were found in a log's lines have ports, as those of upstream servers
-/// do.
+/// Whether the addresses that were found in a log's lines have ports, as the addresses of upstream
+/// servers do.
 fn has_ports(sample: &Sample, field: &Field) -> bool {
     matches!(field.place, Place::Part(Part::Address(_)))
         && sample.texts_with_values(field).any(|(text, value)| text.contains(&format!("{value}:")))

@@ -151,8 +151,8 @@ fn among_bare_numbers<'s>(sample: &'s Sample) -> Guess<Option<&'s Field>> {
     });
 
     match (&likely[..], &numeric[..]) {
-        // In a log the first is taken: nginx logs the time of the whole request before that of the
-        // upstream server.
+        // In a log the first is taken: nginx logs the time of the whole request before the time of
+        // the upstream server.
         ([first, others @ ..], _) if others.is_empty() || is_log => {
             let question = "Nothing says which number is the delay. Is it this one?";
             Guess::asking_if(numeric.len() > 1, Some(*first), question)

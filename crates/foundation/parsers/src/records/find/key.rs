@@ -82,7 +82,8 @@ fn varies_and_repeats(sample: &Sample, field: &Field) -> bool {
     (2..sample.len()).contains(&field.distinct())
 }
 
-/// Whether a field that is named like a size is not that of the key or of the request.
+/// Whether a field that is named like a size gives the size of the value, and not of the key or the
+/// request.
 fn is_size_of_value(field: &Field) -> bool {
     let innermost_name = field.name.rsplit('.').next().unwrap_or_default();
     field.is_numeric()

@@ -1,4 +1,4 @@
-//! Finds the IP addresses in a log's line that may be those of clients.
+//! Finds the IP addresses in a log's line that may belong to clients.
 
 use super::{first_value, first_word, value_starts};
 use crate::records::balancer::EnvoyLine;

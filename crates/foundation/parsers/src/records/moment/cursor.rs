@@ -38,7 +38,7 @@ impl<'a> Cursor<'a> {
         Some(letter)
     }
 
-    /// Consumes a text, if that comes next.
+    /// Consumes `text`, if it comes next.
     pub fn skip(&mut self, text: &str) {
         self.rest = self.rest.strip_prefix(text).unwrap_or(self.rest);
     }

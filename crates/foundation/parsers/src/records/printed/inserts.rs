@@ -218,7 +218,7 @@ struct Tuple {
 }
 
 impl Tuple {
-    /// Reads on, and returns the text after the closing bracket if that is in this line.
+    /// Reads on, and returns the text after the closing bracket if the bracket is in this line.
     fn read<'a>(&mut self, line: &'a str, is_mysql: bool) -> Option<&'a str> {
         let mut letters = line.chars();
         while let Some(letter) = letters.next() {

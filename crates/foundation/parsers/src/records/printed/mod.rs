@@ -20,7 +20,7 @@ use grid::Grid;
 use inserts::Inserts;
 use listing::Listing;
 
-/// How many lines may be above a result, such as those of its query.
+/// How many lines may be above a result, such as the lines of its query.
 const MOST_LINES_ABOVE: usize = 30;
 
 /// The form of a printed table, and how far it has been read.

@@ -14,7 +14,7 @@ pub struct Splitter {
     table: Table,
     is_above_header: bool,
     /// If a later `#Fields:` line has changed the order of the columns: the new position of each
-    /// original column, unless that has been dropped.
+    /// original column, or `None` for a column that has been dropped.
     moved_columns: Option<Vec<Option<usize>>>,
     csv: CsvRecord,
     /// How many lines of an unfinished record have been read.

@@ -134,7 +134,7 @@ impl State {
         }
 
         // Other parts take their targets in turn. As with DNS, a crashed target stays listed for
-        // the time `reroute`, or for ever if that is 0.
+        // the time `reroute`, or for ever if `reroute` is 0.
         let reroute = plan.design.parts[part].get(Key::Reroute);
         let is_listed = |turn: &usize| {
             let target = &self.nodes[plan.design.wires[wires[*turn]].to];

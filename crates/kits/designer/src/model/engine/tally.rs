@@ -49,7 +49,8 @@ fn empty_second(design: &Design) -> Second {
     }
 }
 
-/// Combines each count of `a` with that of `b`. Latencies and other figures are taken from `b`.
+/// Combines each count of `a` with the same count of `b`. Latencies and other figures are taken
+/// from `b`.
 fn combined(a: &Figures, b: &Figures, combine: &dyn Fn(u64, u64) -> u64) -> Figures {
     Figures {
         reads: combine(a.reads, b.reads),

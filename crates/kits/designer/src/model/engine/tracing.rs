@@ -77,7 +77,7 @@ impl Tracing {
         Some(SpanId { trace: self.count, span: 0 })
     }
 
-    /// Begins a span under that of its caller.
+    /// Begins a span under its caller's span.
     pub fn begin(
         &mut self,
         caller: Option<SpanId>,

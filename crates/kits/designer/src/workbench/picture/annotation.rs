@@ -54,7 +54,8 @@ impl Picture<'_> {
         }
     }
 
-    /// For a small design without cards: the cause of its trouble, if that says more than the load.
+    /// For a small design without cards: the cause of its trouble, if the cause says more than the
+    /// load.
     fn cause(&self, trouble: &Bottleneck) -> Option<News> {
         if !self.plan.is_open {
             return None;

@@ -116,7 +116,7 @@ impl<'a> Surface<'a> {
 
     pub fn intent(&self, from: Point, to: Point) -> Option<Intent> {
         let moved = |area: Area| self.plan.spot_of(area.moved(to.x - from.x, to.y - from.y));
-        // The part under the pointer, unless that is still over the dragged part.
+        // The part under the pointer, unless the pointer is still over the dragged part.
         let target = |part: usize| {
             if self.plan.places[part].contains(to) { None } else { self.plan.part_at(to) }
         };
@@ -142,7 +142,7 @@ impl<'a> Surface<'a> {
     }
 }
 
-/// The index of the smallest distance, if that is within `reach`.
+/// The index of the smallest distance, if the distance is within `reach`.
 fn nearest(distances: impl Iterator<Item = f32>, reach: f32) -> Option<usize> {
     let near = distances.enumerate().filter(|(_, distance)| *distance <= reach);
     near.min_by(|(_, a), (_, b)| a.total_cmp(b)).map(|(index, _)| index)

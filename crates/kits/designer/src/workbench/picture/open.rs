@@ -98,8 +98,8 @@ impl Picture<'_> {
         }
     }
 
-    /// Where the annotation's line ends: on the top machine, or above the name if that is in the
-    /// way.
+    /// Where the annotation's line ends: on the top machine, or above the name if the name is in
+    /// the way.
     pub(super) fn shoulder(&self, sketch: &Sketch, index: usize) -> Point {
         /// As a share of the part's width.
         const OFF_MIDDLE: f32 = 0.37;

@@ -339,8 +339,8 @@ impl Picture<'_> {
         }
     }
 
-    /// Labels the streams “reads” and “writes” on the design's first wire, if that is straight and
-    /// clear.
+    /// Labels the streams “reads” and “writes” on the design's first wire, if the wire is straight
+    /// and clear.
     fn name_streams(&self, sketch: &mut Sketch, index: usize, stations: &[Point]) {
         let traffic = self.traffic(index);
         let to = self.run.design().wires[index].to;

@@ -107,7 +107,8 @@ impl<'a> Claims<'a> {
 
     /// Fills `owned` and `contested`. If several members claim a partition, the claim with the
     /// higher generation wins; if the generations are equal, no claim does. `join_generations` has
-    /// the generations with which the members joined, if they differ from those of their claims.
+    /// the generations with which the members joined, if they differ from the generations of their
+    /// claims.
     fn resolve_conflicts(&mut self, join_generations: &[i32]) {
         self.contested = vec![false; self.partitions.len()];
         let mut best_claimants: Vec<Option<MemberIndex>> = vec![None; self.partitions.len()];

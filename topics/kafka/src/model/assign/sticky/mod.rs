@@ -15,7 +15,7 @@ use super::{Details, Group};
 use crate::model::{MemberIndex, Tp};
 use claims::Claims;
 
-/// Identifies a partition among those of all topics: an index into `Claims::partitions`.
+/// Identifies a partition among the partitions of all topics: an index into `Claims::partitions`.
 type PartitionNumber = u32;
 
 /// The error returned where Kafka's assignor would throw an exception. Only invalid ownership

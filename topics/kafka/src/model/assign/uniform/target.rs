@@ -92,7 +92,7 @@ impl Target {
         }
     }
 
-    /// Removes a partition, and its topic if that was the last one.
+    /// Removes a partition, and its topic if the topic has no partition left.
     pub fn remove(&mut self, tp: Tp) {
         self.copy_before_first_change();
 

@@ -287,7 +287,7 @@ fn series(lines: &[&str]) -> Option<Grid> {
     let header_length = lines.iter().take_while(|line| between_gaps(line).count() == 1).count();
     let (header, rows) = lines.split_at(header_length);
 
-    // Row numbers are dropped. Any other index is data, and so is that of `value_counts()`.
+    // Row numbers are dropped. Any other index is data, and so is the index of `value_counts()`.
     let are_numbered = rows.iter().all(|row| row.split(' ').next().is_some_and(is_whole_number));
     let has_index = are_numbered && name != "count";
     let mut names = vec![name.to_string()];
