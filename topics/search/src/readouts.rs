@@ -1,4 +1,7 @@
 //! The numbers that are shown beside the picture, and which checks apply.
+//!
+//! A `Moment` is a point in the animation of one step, between the engine `before` and `after` it.
+//! A *posting* is one document in the list of a word.
 
 use crate::engine::Invariant;
 use crate::engine::{Engine, Focus};
@@ -8,6 +11,11 @@ use crate::shop::catalogue::PRODUCTS;
 use explainer::report::Claim;
 use explainer::{Ranked, Readout};
 use steps::{Moment, Readouts};
+
+const NO_DECIMALS: u32 = 0;
+const NO_UNIT: &str = "";
+/// The share of a step's motion after which a cursor counts as having reached its next posting.
+const CURSOR_ARRIVAL: f32 = 0.95;
 
 impl Readouts for Engine {
     const RANKING: &'static [Ranked] = &[
@@ -36,9 +44,11 @@ impl Readouts for Engine {
             _ => None,
         };
         let hits = shown.map(|(search, reads)| search.hits(reads));
-        let first = best(hits.unwrap_or_default(), 1).first().copied();
+        let best_hit = best(hits.unwrap_or_default(), 1).first().copied();
         let of_search = |key, label, figure: Option<usize>| {
-            Readout::number(key, figure.map(|figure| figure as f64), 0, "", "").labelled(label)
+            let value = figure.map(|figure| figure as f64);
+            // Unlike the last argument of `number`, `labelled` makes the label singular after a 1.
+            Readout::number(key, value, NO_DECIMALS, NO_UNIT, "").labelled(label)
         };
         let words: u32 = engine.segments.iter().flat_map(|segment| segment.lengths.values()).sum();
 
@@ -47,15 +57,22 @@ impl Readouts for Engine {
             of_search("scored", "documents scored", hits.map(<[_]>::len)),
             Readout::number(
                 "first",
-                first.map(|hit| f64::from(hit.document)),
-                0,
-                "",
+                best_hit.map(|hit| f64::from(hit.document)),
+                NO_DECIMALS,
+                NO_UNIT,
                 "is the best document",
             ),
             Readout::count("words", words as usize, "words that a scan would read"),
             Readout::count("written", cost.written as usize, "postings written"),
             Readout::count("segments", engine.segments.len(), "segments"),
-            Readout::number("score", first.map(|hit| hit.score), 2, "", "is the best score"),
+            Readout::number(
+                "score",
+                best_hit.map(|hit| hit.score),
+                2,
+                NO_UNIT,
+                "is the best score",
+            ),
+            // The labels of these two totals are in `RANKING`.
             Readout::count("total-read", engine.postings_read, ""),
             Readout::count("total-missed", engine.matches_missed, ""),
         ];
@@ -89,7 +106,8 @@ fn of_shop(lookup: Option<&Lookup>) -> Vec<Readout> {
     ]
 }
 
-/// How many postings a search had read before the present step.
+/// How many postings a search had read before the present step. `reads` is how many it has
+/// read at the end of the step.
 pub fn reads_before(moment: &Moment<Engine>, reads: usize) -> usize {
     match &moment.before.focus {
         Focus::Search { reads: before, .. } => reads.min(*before),
@@ -97,7 +115,8 @@ pub fn reads_before(moment: &Moment<Engine>, reads: usize) -> usize {
     }
 }
 
-/// A posting counts as read once its cursor has arrived.
+/// How many postings are shown as read: a posting counts once its cursor has arrived. `reads` is
+/// the number at the end of the step.
 pub fn reads_shown(moment: &Moment<Engine>, reads: usize) -> usize {
-    if moment.motion() < 0.95 { reads_before(moment, reads) } else { reads }
+    if moment.motion() < CURSOR_ARRIVAL { reads_before(moment, reads) } else { reads }
 }

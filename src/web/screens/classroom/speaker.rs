@@ -3,6 +3,9 @@
 //!
 //! The presentation (`present.rs`) has opened this window and posts its state to it. This window
 //! posts back the names of commands.
+//!
+//! A `Place` is a step of a lesson. A `Part` says which slide is meant: the lesson's opening, a
+//! step or a closing slide. A `Position` has both, and a `Slide` is the content shown there.
 
 use super::bar::Clock;
 use super::commands::Command;
@@ -27,9 +30,9 @@ use web_sys::Window;
 
 /// The presentation sends at least one message a second. After this long without one, it is
 /// considered closed.
-const SILENT_MS: f64 = 5_000.0;
+const MAX_SILENCE_MS: f64 = 5_000.0;
 /// The handshake is repeated, so that this window reconnects if the presentation is reloaded.
-const HELLO_MS: u32 = 2_000;
+const HELLO_INTERVAL_MS: u32 = 2_000;
 const TICK_MS: u32 = 1_000;
 
 /// What the presentation has last said about itself.
@@ -39,7 +42,8 @@ struct Report {
     /// What the “next” command will do, as the label of its button.
     next_label: State<String>,
     is_blank: State<bool>,
-    seconds: State<u64>,
+    /// The time on the presentation's clock.
+    elapsed_seconds: State<u64>,
     /// A `browser::now_ms` timestamp.
     arrived_at: State<Option<f64>>,
 }
@@ -54,7 +58,7 @@ pub fn SpeakerScreen() -> impl IntoView {
         position: State::new(first_position),
         next_label: State::new("…".into()),
         is_blank: State::new(false),
-        seconds: State::new(0),
+        elapsed_seconds: State::new(0),
         arrived_at: State::new(None),
     };
     let has_opener = opener().is_some();
@@ -69,7 +73,7 @@ pub fn SpeakerScreen() -> impl IntoView {
         time.set(time_of_day());
     }));
     let hint = Memo::new(move |_| match report.arrived_at.get() {
-        Some(at) if now_ms.get() - at > SILENT_MS => {
+        Some(at) if now_ms.get() - at > MAX_SILENCE_MS => {
             "The other window no longer presents a lesson."
         }
         Some(_) => "",
@@ -116,7 +120,7 @@ fn SpeakerBar(report: Report, time: State<String>) -> impl IntoView {
                 "Dark screen"
             </button>
             <button type="button" on:click=handler(Command::Clock)>"Set clock to zero"</button>
-            <Clock seconds=report.seconds />
+            <Clock seconds=report.elapsed_seconds />
             <span class="clock soft" aria-label="Time of day" prop:textContent=move || time.get() />
         </div>
     }
@@ -147,7 +151,7 @@ fn connect(page: PageContext, report: Report, typed_number: TypedNumber) {
         }
     });
     send(HELLO);
-    keep(Interval::new(HELLO_MS, || send(HELLO)));
+    keep(Interval::new(HELLO_INTERVAL_MS, || send(HELLO)));
     listen(&window(), ev::keydown, move |event| {
         typed_number.press(&event, |number| send(&format!("{GO_TO}{number}")));
         if let Some(command) = Command::of_key(&event)
@@ -159,7 +163,8 @@ fn connect(page: PageContext, report: Report, typed_number: TypedNumber) {
     });
 }
 
-/// Reads a message that `Presenter::send_state` has posted.
+/// Reads a message that `Presenter::send_state` has posted. Its field `onward` is the label of the
+/// “next” button, `passed` the seconds on the clock, and `slide` an index into the lesson's deck.
 fn receive(page: PageContext, report: Report, data: &JsValue) {
     let number = |name: &str| field(data, name).as_f64().filter(|n| *n >= 0.0).map(|n| n as usize);
     let lesson =
@@ -168,7 +173,7 @@ fn receive(page: PageContext, report: Report, data: &JsValue) {
     report.arrived_at.set(Some(browser::now_ms()));
     report.next_label.set(field(data, "onward").as_string().unwrap_or_default());
     report.is_blank.set(field(data, "blank").as_bool() == Some(true));
-    report.seconds.set(number("passed").unwrap_or(0) as u64);
+    report.elapsed_seconds.set(number("passed").unwrap_or(0) as u64);
     let deck = page
         .with_untracked(|state| slides::deck_of(lesson, &state.step_order(Place { lesson, step })));
     let part =
@@ -178,14 +183,17 @@ fn receive(page: PageContext, report: Report, data: &JsValue) {
 
 fn slide_at(page: PageContext, position: Position) -> Option<Slide> {
     let Position { place, part, .. } = position;
-    page.with_untracked(|state| Slide::of(place.lesson, part, state.entry_of(place.get()?)))
+    page.with_untracked(|state| {
+        let step = place.get()?;
+        Slide::of(place.lesson, part, state.entry_of(step))
+    })
 }
 
 fn prose(text: &str) -> impl IntoView + use<> {
     view! { <div class="prose" inner_html=prose_html(text, &[]) /> }
 }
 
-/// All that the teacher may want to say about a slide.
+/// Everything that the teacher may want to say about a slide.
 #[component]
 fn SlideNotes(position: Position) -> impl IntoView {
     let page = use_page();
@@ -225,12 +233,13 @@ fn StepNotes(step: &'static Step, slide: Slide) -> impl IntoView {
 
     let notes = &step.metadata.notes;
     let show_notes = || view! { <div class="prose speaker-notes" inner_html=html(notes) /> };
-    // An open question has no other wording than that on the slide.
-    let words = if slide.asks { step.prompt() } else { &step.metadata.slide };
-    let question = (!words.is_empty()).then(|| {
+    // A step with a question or a task shows its full prompt. Any other step shows the text that
+    // its author wrote for the projector, which may be an open question for the class.
+    let question_text = if slide.asks { step.prompt() } else { &step.metadata.slide };
+    let question = (!question_text.is_empty()).then(|| {
         view! {
             <div class="predict">
-                <div class="prose" inner_html=html(words) />
+                <div class="prose" inner_html=html(question_text) />
                 <p class="verdict">{slide.verdict()}</p>
             </div>
         }

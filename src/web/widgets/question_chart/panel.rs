@@ -18,7 +18,7 @@ use leptos::prelude::*;
 use link::figure::{CHART_KEY, RESULT_KEY};
 use questions::{Chart, Plan, Scale};
 
-const LEFT_CHART: &str =
+const OUTSIDE_CHART_NOTE: &str =
     "The chart does not cover your actions. Moving a control below removes them.";
 
 /// The panel of the chart with this name. If there is none, a message lists the valid names.
@@ -82,19 +82,22 @@ pub fn Panel(
     // `position` is the index of the setting's current value on the scale. The dot is there too,
     // unless the reader has taken an action that the chart does not cover.
     let position = page.memo(move |state| plan.get()?.scale.position(state.edited_run()));
-    // An author's figure has actions of its own, and its author has chosen the chart for them.
     let dot = page.memo(move |state| match state.question() {
         Some(_) => plan.get()?.scale.dot(state.edited_run()),
+        // Without a question, this is an author's figure. Its author has chosen the chart for the
+        // figure's actions, so the dot always shows.
         None => position.get(),
     });
-    let has_left_chart = Memo::new(move |_| position.get().is_some() && dot.get().is_none());
+    let is_outside_chart = Memo::new(move |_| position.get().is_some() && dot.get().is_none());
 
+    // `Remount` takes a memo.
     let heading = Memo::new(move |_| heading.get());
-    // A note describes the question's own sheet.
+    // The plan's note is written for the text that comes with the question, such as a calculator's
+    // sheet. So it is hidden once the reader has replaced that text.
     let has_replaced_text = page.memo(PageState::has_replaced_text);
     let note = move || {
-        if has_left_chart.get() {
-            LEFT_CHART.into()
+        if is_outside_chart.get() {
+            OUTSIDE_CHART_NOTE.into()
         } else if has_replaced_text.get() {
             String::new()
         } else {
@@ -110,11 +113,11 @@ pub fn Panel(
         let chart = chart.get()?;
         chart.scale.is_choice().then_some((chart.setting, chart.scale))
     });
-    let drawn = Memo::new(move |_| {
+    let chart_and_dot = Memo::new(move |_| {
         let chart = chart.get().filter(|chart| !chart.scale.is_choice())?;
         Some((chart, dot.get()))
     });
-    let spoken =
+    let screen_reader_text =
         Memo::new(move |_| Some(chart.get().filter(Chart::is_complete)?.values_at(dot.get()?)));
     let body = NodeRef::new();
     drag_dot(body, plan, dot);
@@ -125,14 +128,14 @@ pub fn Panel(
         <div
             class="chart-body"
             aria-busy=move || (!is_complete()).to_string()
-            data-left=has_left_chart
+            data-left=is_outside_chart
             node_ref=body
         >
             <Remount on=choice let:choice>
                 {choice.map(|(_, scale)| view! { <Rows scale chart position /> })}
             </Remount>
-            <Remount on=drawn let:drawn>
-                {drawn.map(|(chart, dot)| markup(curves(&chart, dot), |_| ()))}
+            <Remount on=chart_and_dot let:shown>
+                {shown.map(|(chart, dot)| markup(curves(&chart, dot), |_| ()))}
             </Remount>
             <progress
                 aria-label="Computing the chart"
@@ -145,7 +148,7 @@ pub fn Panel(
         <p
             class="heard"
             aria-live="polite"
-            prop:textContent=move || spoken.get().unwrap_or_default()
+            prop:textContent=move || screen_reader_text.get().unwrap_or_default()
         />
     }
 }
@@ -162,6 +165,7 @@ fn watch_plan(charted: Memo<Option<Charted>>) -> State<Option<Plan>> {
     });
     let plan = State::new(None);
     effect(move || {
+        // Subscribes the effect to these inputs, whose values it does not need.
         other_inputs.with(|_| ());
         let charted = charted.get();
         plan.set(page.with_input(|state| {

@@ -128,11 +128,11 @@ fn draw_tree(
 ) -> [Option<Point>; 2] {
     bands.draw_outline(sketch, &tree.tree.widths());
     let levels = tree.tree.levels();
-    let mut feet = [None; 2];
+    let mut label_points = [None; 2];
     for (band, pages) in bands.levels.iter().zip(&levels) {
         let rows =
             if has_workload { (band.h / (strip::TILE_HEIGHT * sketch.em)) as usize } else { 1 };
-        feet = strip::draw_level(sketch, *band, tree, pages, rows, shows_cache);
+        label_points = strip::draw_level(sketch, *band, tree, pages, rows, shows_cache);
     }
 
     let recent_keys = if has_workload { &tree.recent[..] } else { &[] };
@@ -162,7 +162,7 @@ fn draw_tree(
     let text =
         Text::soft(&format!("{rows} in {size}")).or(if has_workload { &size } else { &rows });
     sketch.label(text, Place::aligned_in(bands.footer.column(0, 2), 0.0, 1.0));
-    feet
+    label_points
 }
 
 pub fn draw(sketch: &mut Sketch, area: Area, store: &Store, motion: f32, shows_cache: bool) {
@@ -189,14 +189,16 @@ pub fn draw(sketch: &mut Sketch, area: Area, store: &Store, motion: f32, shows_c
         sketch.hit_area(*root, subjects::ROOT, "The root");
         sketch.hit_area(*leaves, subjects::LEAVES, "The leaves");
     }
-    let feet = draw_tree(
+    let label_points = draw_tree(
         sketch,
         &bands,
         &store.main,
         shows_cache,
         activity.task.is_none() && store.operations > 0,
     );
-    let Some(task) = activity.task else { return draw_cache_note(sketch, note, store, feet) };
+    let Some(task) = activity.task else {
+        return draw_cache_note(sketch, note, store, label_points);
+    };
 
     let levels = store.main.tree.levels();
     let em = sketch.em;

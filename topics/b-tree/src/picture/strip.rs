@@ -26,9 +26,10 @@ pub fn column_of(em: f32, band: Area, place: usize, pages: usize) -> Area {
     bar_in(band, place * columns / pages.max(1), columns)
 }
 
-/// Draws pages of one level in up to `rows` rows, each filled as far as it is full.
-/// Returns the foot of the last page in the lowest row that is only on the disk, and of the last
-/// that is cached.
+/// Draws the pages of one level as tiles, in up to `rows` rows.
+///
+/// Returns two points to which a label can point: the bottom middle of the last uncached tile in
+/// the lowest row, and the bottom middle of the last cached tile in that row.
 pub fn draw_level(
     sketch: &mut Sketch,
     area: Area,
@@ -38,43 +39,45 @@ pub fn draw_level(
     shows_cache: bool,
 ) -> [Option<Point>; 2] {
     const JOINT_PX: f32 = 3.0;
+    // Indices into `paths` and `label_points`.
+    const ONLY_ON_DISK: usize = 0;
+    const IN_CACHE: usize = 1;
     let columns = columns(sketch.em, area, pages.len());
     let rows = rows.min(pages.len() / columns).max(1);
 
-    // Both arrays have an element for the pages on disk, and then one for the cached ones.
+    // Each kind of tile has two paths: the backgrounds, and the fillings.
     let mut paths: [[Path; 2]; 2] = Default::default();
-    let mut feet = [None; 2];
+    let mut label_points = [None; 2];
     for tile in 0..columns * rows {
-        let Some(id) =
-            pages.get(tile * pages.len().saturating_sub(1) / (columns * rows - 1).max(1))
-        else {
-            continue;
-        };
+        // The tiles sample the pages evenly, from the first page to the last.
+        let page_index = tile * pages.len().saturating_sub(1) / (columns * rows - 1).max(1);
+        let Some(id) = pages.get(page_index) else { continue };
         let page = tree.tree.page(*id);
         let bounds = if page.is_leaf() { tree.tree.format.leaf } else { tree.tree.format.inner };
         let slot = bar_in(area, tile / rows, columns).grid(1, rows, JOINT_PX).cell(tile % rows);
-        let kind = if shows_cache && tree.cache.holds(*id) { 1 } else { 0 };
-        let [grounds, fillings] = &mut paths[kind];
-        add_box(grounds, slot);
+        let kind = if shows_cache && tree.cache.holds(*id) { IN_CACHE } else { ONLY_ON_DISK };
+        let [backgrounds, fillings] = &mut paths[kind];
+        add_box(backgrounds, slot);
         add_box(
             fillings,
             slot.bottom_part(
                 (slot.h * page.keys.len() as f32 / bounds.most as f32).max(MIN_FILLING_HEIGHT_PX),
             ),
         );
-        if tile % rows + 1 == rows {
-            feet[kind] = Some(slot.bottom_middle());
+        let is_in_lowest_row = tile % rows + 1 == rows;
+        if is_in_lowest_row {
+            label_points[kind] = Some(slot.bottom_middle());
         }
     }
 
-    for ([grounds, fillings], ink) in paths.iter().zip([QUIET, CACHED.into()]) {
-        sketch.path(grounds, Style::filled(Ink { alpha: ink.alpha / 3, ..ink }));
+    for ([backgrounds, fillings], ink) in paths.iter().zip([QUIET, CACHED.into()]) {
+        sketch.path(backgrounds, Style::filled(Ink { alpha: ink.alpha / 3, ..ink }));
         sketch.path(fillings, Style::filled(ink));
     }
-    feet
+    label_points
 }
 
-/// The places among the leaves of the latest operations.
+/// The indices in `leaves` of the leaves that the latest operations went to, each once.
 pub fn recent_leaves(tree: &CachedTree, leaves: &[PageId]) -> Vec<usize> {
     let mut places = Vec::new();
     for leaf in tree.recent.iter().map(|key| tree.tree.descend(*key).end().page) {
@@ -95,10 +98,10 @@ pub fn mark(sketch: &mut Sketch, at: Point) {
     );
 }
 
-/// A small tree's leaves under its name, with the rows of the latest operations. There is room for
-/// `slots` leaves.
+/// Draws a small tree's leaves under its name, with a bar for each key. The keys of the latest
+/// operations are highlighted. There is room for `slots` leaves.
 pub fn draw_summary(sketch: &mut Sketch, area: Area, tree: &CachedTree, name: &str, slots: usize) {
-    const ROW_SHARE: f32 = 0.72;
+    const KEY_BAR_HEIGHT_SHARE: f32 = 0.72;
     let em = sketch.em;
     let leaves = tree.tree.leaves();
     let recent = recent_leaves(tree, &leaves);
@@ -115,7 +118,7 @@ pub fn draw_summary(sketch: &mut Sketch, area: Area, tree: &CachedTree, name: &s
 
     let strip = strip.left_part(MAX_LEAF_WIDTH * em * slots as f32);
     let capacity = tree.tree.format.leaf.most as usize;
-    let [mut rows, mut recent_rows]: [Path; 2] = Default::default();
+    let [mut key_bars, mut recent_key_bars]: [Path; 2] = Default::default();
     for (place, id) in leaves.iter().enumerate() {
         let page = bar_in(strip, place, slots);
         let is_recent = recent.contains(&place);
@@ -127,13 +130,13 @@ pub fn draw_summary(sketch: &mut Sketch, area: Area, tree: &CachedTree, name: &s
         }
         for (slot, key) in tree.tree.page(*id).keys.iter().take(capacity).enumerate() {
             let row = page.inset((CELL_CORNER * em).min(page.w / 5.0)).row(slot, capacity);
-            let bars = if tree.recent.contains(key) { &mut recent_rows } else { &mut rows };
-            add_box(bars, row.flattened_to(ROW_SHARE * row.h));
+            let bars = if tree.recent.contains(key) { &mut recent_key_bars } else { &mut key_bars };
+            add_box(bars, row.flattened_to(KEY_BAR_HEIGHT_SHARE * row.h));
         }
     }
 
-    sketch.path(&rows, Style::filled(QUIET));
-    sketch.path(&recent_rows, Style::filled(READ));
+    sketch.path(&key_bars, Style::filled(QUIET));
+    sketch.path(&recent_key_bars, Style::filled(READ));
     let latest = format!(
         "the last {} went to {}",
         count(tree.recent.len(), "key"),

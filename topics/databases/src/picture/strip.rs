@@ -4,6 +4,9 @@
 //! A *tile* is one record, or one post inside a user's document or partition (a *nest*). Each
 //! *slot* of the strip holds one tile, or a stack of small ones. Slots that the operation needs are
 //! enlarged. The head jumps between slots in arcs through the `air`, the area above the strip.
+//!
+//! The layout always runs from left to right. For an upright strip, `Direction` swaps x and y on
+//! the way in and again for drawing, so an area's `h` is then its width on the screen.
 
 use super::cells::{Cell, Painter, collection_colour};
 use super::direction::Direction;
@@ -15,21 +18,21 @@ use explainer::words::count;
 use sketch::sizes::{CELL_CORNER, HAIRLINE, MEDIUM, THICK, THIN};
 use sketch::{Area, Em, Path, Point, Sketch, Style, Text, WIRE};
 
-/// How many tiles a stack holds.
-const STACK: usize = 3;
+/// How many tiles a stack holds. In an upright strip, it may hold more.
+const MIN_STACK_SIZE: usize = 3;
 /// In an upright strip, a stack holds one tile for each such width.
 const STACKED_WIDTH: Em = Em(1.9);
-/// What an operation needs gets this width, as long as that takes no more than `MOST_ENLARGED` of
-/// the strip.
+/// What an operation needs gets this width, as long as that takes no more than
+/// `MAX_ENLARGED_SHARE` of the strip.
 const LEGIBLE_WIDTH: Em = Em(3.6);
 const LEGIBLE_HEIGHT: Em = Em(1.5);
-const MOST_ENLARGED: f32 = 0.52;
+const MAX_ENLARGED_SHARE: f32 = 0.52;
 /// With less room for each record, untouched rows are stacked too.
 const MIN_UNSTACKED_WIDTH: Em = Em(2.8);
 const MIN_UNSTACKED_HEIGHT: Em = Em(1.45);
 const MIN_STACKED_HEIGHT: Em = Em(3.0);
 const NUMBER_RADIUS: Em = Em(0.62);
-const MOST_NUMBERED: usize = 9;
+const MAX_NUMBERED_JUMPS: usize = 9;
 const WORK_WIDTH: Em = Em(1.6);
 const HEAD_SIZE: Em = Em(1.5);
 
@@ -56,24 +59,24 @@ impl Strip {
         collections: &[Collection],
     ) -> Strip {
         let area = painter.direction.area(area);
-        let (stack_size, least, legible) = match painter.direction {
-            Direction::Across => (STACK, MIN_UNSTACKED_WIDTH, LEGIBLE_WIDTH),
+        let (stack_size, min_unstacked, legible) = match painter.direction {
+            Direction::Across => (MIN_STACK_SIZE, MIN_UNSTACKED_WIDTH, LEGIBLE_WIDTH),
             Direction::Down => (
-                ((area.h / (STACKED_WIDTH * sketch.em)) as usize).max(STACK),
+                ((area.h / (STACKED_WIDTH * sketch.em)) as usize).max(MIN_STACK_SIZE),
                 MIN_UNSTACKED_HEIGHT,
                 LEGIBLE_HEIGHT,
             ),
         };
 
-        let nested = if painter.store.records(Collection::Nests).is_empty() {
+        let nested_posts = if painter.store.records(Collection::Nests).is_empty() {
             0
         } else {
             painter.stores.site.posts.len()
         };
         let records: usize =
             collections.iter().map(|collection| painter.store.records(*collection).len()).sum();
-        let is_crowded = area.w < least * sketch.em * (records + nested) as f32;
-        let stacks = |tile: &Vec<Cell>| {
+        let is_crowded = area.w < min_unstacked * sketch.em * (records + nested_posts) as f32;
+        let is_stackable = |tile: &Vec<Cell>| {
             area.h >= MIN_STACKED_HEIGHT * sketch.em && can_stack(painter, tile, is_crowded)
         };
 
@@ -85,12 +88,13 @@ impl Strip {
                 Some((place, _)) if collection == Collection::Nests => Some(place.record),
                 _ => None,
             };
-            let runs =
-                tiles.chunk_by(|one, next| stacks(one) && stacks(next) && nest(one) == nest(next));
+            let runs = tiles.chunk_by(|one, next| {
+                is_stackable(one) && is_stackable(next) && nest(one) == nest(next)
+            });
             for stack in runs.flat_map(|run| run.chunks(stack_size)) {
                 let Some(&(first, _)) = stack.iter().flatten().next() else { continue };
                 let is_needed = stack.iter().flatten().any(|(place, _)| painter.needs(*place));
-                let rows = if stack.iter().any(stacks) { stack_size } else { 1 };
+                let rows = if stack.iter().any(is_stackable) { stack_size } else { 1 };
                 slots.push(Slot { first, rows, area, tiles: stack.to_vec(), is_needed });
             }
         }
@@ -110,7 +114,7 @@ impl Strip {
 
         let needed = self.slots.iter().filter(|slot| slot.is_needed).count() as f32;
         let others = self.slots.len() as f32 - needed;
-        let legible = (legible * sketch.em).min(MOST_ENLARGED * width / needed.max(1.0));
+        let legible = (legible * sketch.em).min(MAX_ENLARGED_SHARE * width / needed.max(1.0));
         let large = legible.max(width / (needed + others).max(1.0));
         let small = (width - large * needed) / others.max(1.0);
 
@@ -188,8 +192,8 @@ impl Strip {
         }
     }
 
-    /// For a mix: a bar over each collection, as high as the number of cells that were read or
-    /// written there.
+    /// For a workload of many operations (`Activity::Mix`): draws a bar over each collection, as
+    /// high as the number of cells that were read or written there.
     pub fn draw_work(&self, sketch: &mut Sketch, painter: &Painter, air: Area) {
         const LEAST_SCALE: u32 = 800;
         let most = painter.usage.cost.cells.max(LEAST_SCALE);
@@ -221,7 +225,7 @@ impl Strip {
         let size = (HEAD_SIZE * sketch.em).min(air.h / 2.0);
         let on_screen = |point| painter.direction.point(point);
         let mut head = start;
-        let mut tops = Vec::new();
+        let mut arc_tops = Vec::new();
         for touch in painter.touches().iter().take(painter.usage.cost.cells as usize) {
             let Some(slot) = self.slot_of(touch.place) else { continue };
             let to = Point::new(slot.middle().x, air.bottom() - size / 3.0);
@@ -231,17 +235,19 @@ impl Strip {
                 let (_, below_numbers) = air.split_top(NUMBER_RADIUS * sketch.em);
                 let arc = arc(from, to.up(size / 3.0), below_numbers).mapped(&on_screen);
                 match painter.usage.cost.jumps as usize {
-                    0..=MOST_NUMBERED => sketch.arrow_along(&arc, Style::line(Token::Ink, MEDIUM)),
+                    0..=MAX_NUMBERED_JUMPS => {
+                        sketch.arrow_along(&arc, Style::line(Token::Ink, MEDIUM))
+                    }
                     _ => sketch.path(&arc, Style::line(Token::Ink, HAIRLINE)),
                 }
-                tops.push(arc.point_at(0.5));
+                arc_tops.push(arc.point_at(0.5));
             } else if to.x != head.x {
                 sketch.line(on_screen(head), on_screen(to), Style::line(Token::Ink, THICK));
             }
             head = to;
         }
 
-        if !tops.is_empty() {
+        if !arc_tops.is_empty() {
             let sign = if painter.direction == Direction::Down {
                 signs::SIDEWAYS_HEAD
             } else {
@@ -254,7 +260,7 @@ impl Strip {
                 Token::Ink,
             );
         }
-        draw_numbers(sketch, &tops);
+        draw_numbers(sketch, &arc_tops);
     }
 }
 
@@ -271,7 +277,7 @@ fn tiles_of(painter: &Painter, collection: Collection) -> Vec<Vec<Cell>> {
 }
 
 /// Whether a tile may share its slot. One that the operation needs may not, except for the many
-/// short records of a scan.
+/// short records that `Operation::Total` scans.
 fn can_stack(painter: &Painter, tile: &[Cell], is_crowded: bool) -> bool {
     let Some((first, _)) = tile.first() else { return false };
     let is_needed = tile.iter().any(|(place, _)| painter.needs(*place));
@@ -288,13 +294,13 @@ fn can_stack(painter: &Painter, tile: &[Cell], is_crowded: bool) -> bool {
 }
 
 /// The jumps are numbered only if all numbers have room.
-fn draw_numbers(sketch: &mut Sketch, tops: &[Point]) {
+fn draw_numbers(sketch: &mut Sketch, arc_tops: &[Point]) {
     let radius = NUMBER_RADIUS * sketch.em;
     let is_apart = |top: &Point| {
-        tops.iter().filter(|other| other.distance_to(*top) < 2.0 * radius).count() == 1
+        arc_tops.iter().filter(|other| other.distance_to(*top) < 2.0 * radius).count() == 1
     };
-    if tops.len() <= MOST_NUMBERED && tops.iter().all(is_apart) {
-        for (number, top) in (1u32..).zip(tops) {
+    if arc_tops.len() <= MAX_NUMBERED_JUMPS && arc_tops.iter().all(is_apart) {
+        for (number, top) in (1u32..).zip(arc_tops) {
             sketch.circle(*top, radius, Style::filled(Token::Ink));
             sketch.label(
                 Text::name(&number.to_string()).small().ink(Token::Card).optional(),

@@ -12,6 +12,7 @@ use draw::scene::Subject;
 use explainer::LinkAction;
 use explainer::form::{Button, Cell, Control, Effect, Reveal, Select, TextStyle};
 
+/// The sorts of request that the reader can follow: the word in the command, and the label.
 const REQUESTS: [(&str, &str); 5] = [
     ("read", "A read"),
     ("write", "A write"),
@@ -20,17 +21,21 @@ const REQUESTS: [(&str, &str); 5] = [
     ("stale", "A stale read"),
 ];
 
+/// If more than this share of requests (1%) still fails in a trial's last second, the design has
+/// not been seen to recover from the crash.
+const MAX_ERRORS_AFTER_RECOVERY: u64 = WHOLE / 100;
+
 /// The analyses that have been asked for. They belong to one design.
 #[derive(Default)]
 pub struct Trials {
     /// The `identity` of the design that they belong to.
-    of: u64,
+    design_identity: u64,
     limit: Option<FindLimit>,
     breaks: Option<BreakEach>,
     judge: Option<Judge>,
 }
 
-/// A hash of all that the analyses depend on.
+/// A hash of everything that the analyses depend on.
 fn identity(world: &World) -> u64 {
     sim::digest(&(world.run.written(), world.run.brief(), world.run.seed(), world.load_percent))
 }
@@ -47,14 +52,15 @@ fn progress(label: &str, analysis: &dyn Analysis) -> Control {
 /// A button that plays the run of an analysis: the reader's design, with the rate and the crash
 /// that were tried.
 pub fn play_button(world: &World, outcome: &Outcome, label: &str) -> Button {
-    let readers = design(world);
+    let readers_design = design(world);
     let tried = &outcome.design;
-    let keeps_faults = tried.faults.starts_with(&readers.faults);
+    let keeps_faults = tried.faults.starts_with(&readers_design.faults);
     let mut actions = Vec::new();
-    if !keeps_faults || tried.rate() != readers.rate() {
+    if !keeps_faults || tried.rate() != readers_design.rate() {
         actions.push(format!("0s:{}", Action::Rate(tried.rate() as u32).to_link()));
     }
-    for fault in tried.faults.iter().skip(if keeps_faults { readers.faults.len() } else { 0 }) {
+    let shared_faults = if keeps_faults { readers_design.faults.len() } else { 0 };
+    for fault in tried.faults.iter().skip(shared_faults) {
         if let Trouble::Crash(target) = &fault.trouble {
             let crash = Action::Crash(target.name.clone()).to_link();
             actions.push(format!("{}:{crash}", sim::time::with_unit(fault.at)));
@@ -66,7 +72,7 @@ pub fn play_button(world: &World, outcome: &Outcome, label: &str) -> Button {
 impl Trials {
     /// These analyses, unless the design has changed since.
     fn current(&self, world: &World) -> Option<&Trials> {
-        (self.of == identity(world)).then_some(self)
+        (self.design_identity == identity(world)).then_some(self)
     }
 
     fn forget_other_design(&mut self, world: &World) {
@@ -75,7 +81,7 @@ impl Trials {
                 .run
                 .brief()
                 .map(|brief| Judge::new(world.run.written(), brief, world.run.seed()));
-            *self = Trials { of: identity(world), judge, ..Trials::default() };
+            *self = Trials { design_identity: identity(world), judge, ..Trials::default() };
         }
     }
 
@@ -96,10 +102,11 @@ impl Trials {
             self.breaks.as_mut().map(|analysis| analysis as _),
         ];
         analyses.into_iter().flatten().any(|analysis| {
-            let before = analysis.progress();
+            let was_unfinished = analysis.progress() < 1.0;
+            let is_finished = analysis.step();
             // The step that finishes an analysis is work too: the page shows results only after
             // work.
-            !analysis.step() || before < 1.0
+            !is_finished || was_unfinished
         })
     }
 
@@ -218,8 +225,9 @@ fn break_summary(world: &World, results: &[Breakage]) -> Control {
         names.join(", ")
     };
 
-    let unclear =
-        names(&|result| !result.is_single_point && result.outcome.last_errors > WHOLE / 100);
+    let unclear = names(&|result| {
+        !result.is_single_point && result.outcome.last_errors > MAX_ERRORS_AFTER_RECOVERY
+    });
     if !unclear.is_empty() {
         return TextStyle::Doubtful.text(&format!(
             "The test cannot tell whether these parts survive a crash: {unclear}. Mend what their \
@@ -261,16 +269,17 @@ fn request(world: &World, follow: Option<Subject>, sort: &str) -> Result<Subject
         "read" => trace.op == Op::Read,
         "write" => trace.op == Op::Write,
         "stale" => trace.spans.iter().any(|span| span.ending == Ending::Stale),
+        // This is for “failed”. The slowest request is looked up below, without this filter.
         _ => ending(trace).is_some_and(Ending::is_failure),
     };
     let traces = world.run.engine().traces().iter().enumerate();
     let fitting: Vec<_> =
         traces.filter(|(_, trace)| fits(trace)).map(|(index, _)| request_subject(index)).collect();
-    let before = fitting.iter().take_while(|subject| Some(**subject) != follow).last();
+    let before_followed = fitting.iter().take_while(|subject| Some(**subject) != follow).last();
     let found = if sort == "slowest" {
         world.run.slowest_trace().map(request_subject)
     } else {
-        before.or(fitting.last()).copied()
+        before_followed.or(fitting.last()).copied()
     };
     found.ok_or_else(|| {
         "No such request has been kept so far. Let the run play, and try again.".into()

@@ -6,7 +6,8 @@
 //! acknowledged, takes effect twice.
 //!
 //! A message is a `flow::Request`, whose `tag` is the worker that it was last delivered to. `flow`
-//! calls a worker a *station*, and a queue a *gate*. `index` always identifies a queue.
+//! calls a worker a *station*, and a queue a *gate*. A `Message` is one queue's record of what has
+//! happened to a request. In the topic's example, a message's effect is to charge a customer.
 
 mod failures;
 mod length_limit;
@@ -29,8 +30,8 @@ pub const DEAD_LETTERS: Place = Place::Gate(3);
 /// How many messages a FIFO queue scans to find one whose user has no other message in flight.
 const LOOKAHEAD: usize = 200;
 const AUTOSCALING_INTERVAL: Micros = 2 * SECOND;
-/// A worker's own queue has no limit. This is not `usize::MAX`, which would give another digest in
-/// the browser.
+/// A worker's own queue has no limit. This is not `usize::MAX`, because the limit is hashed with
+/// the run's state, and that hash must be the same in the browser, where `usize` has 32 bits.
 const WORKER_QUEUE_LIMIT: usize = u32::MAX as usize;
 
 flow::timers! {
@@ -134,7 +135,8 @@ impl Broker {
             system.stations.len(),
             WorkerLog { added_at: system.now, ..WorkerLog::default() },
         );
-        // With more capacity, theory's time for a backlog that is still draining no longer applies.
+        // Stop timing a backlog that is still draining. The time that a formula predicts for it
+        // assumes a constant number of workers.
         self.records.drain.take_if(|drain| drain.ended.is_none());
     }
 
@@ -219,14 +221,14 @@ impl Broker {
     fn move_messages(&mut self, system: &mut System) {
         self.line_up_workers(system);
         loop {
-            for index in 0..self.queues.len() {
+            for queue_index in 0..self.queues.len() {
                 // A classic queue drops what is too much before it delivers, and a quorum queue
                 // afterwards.
                 if self.settings.queue_type() == QueueType::Classic {
-                    self.enforce_limit(system, index);
+                    self.enforce_limit(system, queue_index);
                 }
-                while self.deliver(system, index) {}
-                self.enforce_limit(system, index);
+                while self.deliver(system, queue_index) {}
+                self.enforce_limit(system, queue_index);
             }
 
             let holds_producer_back = self.settings.overflow == Overflow::Block
@@ -244,14 +246,14 @@ impl Broker {
         request.is_urgent = u64::from(system.random.below(100)) < self.settings.urgent_share.0
             && !self.settings.is_sqs();
         let is_poison = u64::from(system.random.below(100)) < self.settings.poison_share.0;
-        for index in 0..self.queues.len() {
-            if self.refuses(&self.queues[index]) {
-                self.refuse(system, index, request);
+        for queue_index in 0..self.queues.len() {
+            if self.refuses(&self.queues[queue_index]) {
+                self.refuse(system, queue_index, request);
                 continue;
             }
-            *self.message(index, &request) =
+            *self.message(queue_index, &request) =
                 Message { work: request.work, is_poison, ..Message::default() };
-            self.queues[index].push(self.settings.queue_type(), request);
+            self.queues[queue_index].push(self.settings.queue_type(), request);
         }
     }
 
@@ -269,30 +271,30 @@ impl Broker {
 
     /// Removes the next message to deliver. A FIFO queue skips the users who have a message in
     /// flight.
-    fn take_next(&mut self, index: usize) -> Option<Request> {
+    fn take_next(&mut self, queue_index: usize) -> Option<Request> {
         if !self.settings.is_fifo() {
-            return self.queues[index].pop(self.settings.queue_type());
+            return self.queues[queue_index].pop(self.settings.queue_type());
         }
-        let in_flight = || self.workers_of(index).flat_map(|worker| &self.unacked[worker]);
+        let in_flight = || self.workers_of(queue_index).flat_map(|worker| &self.unacked[worker]);
         let is_free = |request: &Request| in_flight().all(|other| other.user != request.user);
-        let place = self.queues[index].ready.iter().take(LOOKAHEAD).position(is_free)?;
-        self.queues[index].ready.remove(place)
+        let place = self.queues[queue_index].ready.iter().take(LOOKAHEAD).position(is_free)?;
+        self.queues[queue_index].ready.remove(place)
     }
 
     /// Gives a batch to the next worker that can take one. Returns whether the queue has become
     /// shorter.
-    fn deliver(&mut self, system: &mut System, index: usize) -> bool {
-        if !self.is_batch_due(&self.queues[index], system.now) {
+    fn deliver(&mut self, system: &mut System, queue_index: usize) -> bool {
+        if !self.is_batch_due(&self.queues[queue_index], system.now) {
             return false;
         }
-        let Some(worker) = self.free_worker(system, index) else { return false };
+        let Some(worker) = self.free_worker(system, queue_index) else { return false };
 
-        let before = self.queues[index].ready.len();
+        let before = self.queues[queue_index].ready.len();
         let mut has_delivered = false;
         for nth in 0..self.settings.batch_size {
-            let Some(request) = self.take_next(index) else { break };
+            let Some(request) = self.take_next(queue_index) else { break };
             // SQS may have accepted a late delete after it had put the message back.
-            if self.message(index, &request).is_deleted {
+            if self.message(queue_index, &request).is_deleted {
                 continue;
             }
             // The cost of the whole batch is added to its first message.
@@ -303,7 +305,7 @@ impl Broker {
         if has_delivered {
             self.end_turn(system, worker);
         }
-        self.queues[index].ready.len() < before
+        self.queues[queue_index].ready.len() < before
     }
 
     /// Gives one message to a worker, who needs `extra_work` on top of the message's own.
@@ -314,9 +316,9 @@ impl Broker {
         worker: usize,
         extra_work: Micros,
     ) {
-        let index = self.queue_of(worker);
+        let queue_index = self.queue_of(worker);
         let is_redelivery = request.kind == RequestKind::Retry;
-        let message = self.message(index, &request);
+        let message = self.message(queue_index, &request);
         message.delivered_at = system.now;
         message.previous_worker = is_redelivery.then_some(request.tag as u8);
         request.work = message.work + extra_work;
@@ -324,7 +326,7 @@ impl Broker {
 
         let has_waited = request.born < system.now;
         if has_waited {
-            self.queues[index].advanced_at = system.now;
+            self.queues[queue_index].advanced_at = system.now;
         }
         if is_redelivery {
             self.counts.redeliveries += 1;
@@ -336,7 +338,7 @@ impl Broker {
             let timeout = self.settings.visibility_timeout.micros();
             system.set_timer(timeout, Timer::VisibilityTimeout, request);
         }
-        system.submit(request, Place::Gate(index), worker);
+        system.submit(request, Place::Gate(queue_index), worker);
     }
 
     /// Removes a delivery from `unacked`. Returns whether it was still awaiting acknowledgement.
@@ -352,9 +354,9 @@ impl Broker {
     /// failed message of SQS just waits for its visibility timeout.
     pub fn finish(&mut self, system: &mut System, request: Request, outcome: Outcome) {
         let worker = request.tag as usize;
-        let index = self.queue_of(worker);
-        let ending = if outcome == Outcome::Good && !self.message(index, &request).is_poison {
-            self.process_message(system, index, request)
+        let queue_index = self.queue_of(worker);
+        let ending = if outcome == Outcome::Good && !self.message(queue_index, &request).is_poison {
+            self.process_message(system, queue_index, request)
         } else if system.stations[worker].health == Health::Down {
             Ending::Crashed
         } else {
@@ -369,24 +371,34 @@ impl Broker {
         }
 
         if ending.is_success() {
-            if index == 0 {
+            let is_first_subscriber = queue_index == 0;
+            if is_first_subscriber {
                 self.records.book(Entry { at: system.now, request, ending });
             }
             system.set_timer(self.settings.ack_delay.micros(), Timer::SendAck, request);
         } else if self.settings.ack == Ack::OnDelivery {
-            self.lose(system, index, request, Mishap::LostAtWorker);
+            // The queue dropped its copy when it delivered the message.
+            self.lose(system, queue_index, request, Mishap::LostAtWorker);
         } else if !self.settings.is_sqs() && self.settle(&request) {
+            // `settle` has just removed the delivery, which RabbitMQ now puts back.
             self.requeue(system, request, Mishap::Rejected);
-        } else if self.message(index, &request).is_deleted {
-            self.lose(system, index, request, Mishap::LostAtWorker);
+        } else if self.message(queue_index, &request).is_deleted {
+            // The queue has already deleted its copy, so it cannot deliver the message again.
+            self.lose(system, queue_index, request, Mishap::LostAtWorker);
         }
     }
 
     /// Lets a message take effect, unless it is a duplicate and the workers skip those.
-    fn process_message(&mut self, system: &mut System, index: usize, request: Request) -> Ending {
-        let is_repeated = std::mem::replace(&mut self.message(index, &request).is_processed, true);
+    fn process_message(
+        &mut self,
+        system: &mut System,
+        queue_index: usize,
+        request: Request,
+    ) -> Ending {
+        let is_repeated =
+            std::mem::replace(&mut self.message(queue_index, &request).is_processed, true);
         if is_repeated && self.settings.skips_duplicates {
-            self.report(system, Mishap::Skipped, index, request);
+            self.report(system, Mishap::Skipped, queue_index, request);
             self.log_message_event(
                 system,
                 Tone::Plain,
@@ -399,13 +411,13 @@ impl Broker {
 
         self.counts.effects += 1;
         if is_repeated {
-            self.report(system, Mishap::ChargedTwice, index, request);
+            self.report(system, Mishap::ChargedTwice, queue_index, request);
         } else if request.kind == RequestKind::Retry {
-            self.report(system, Mishap::Recovered, index, request);
+            self.report(system, Mishap::Recovered, queue_index, request);
         }
 
         // The id of the newest message of this user that has taken effect.
-        let latest = self.queues[index].latest.entry(request.user.into());
+        let latest = self.queues[queue_index].latest.entry(request.user.into());
         if is_repeated {
             self.count_duplicate(system, &request);
         } else if request.id >= *latest {
@@ -415,7 +427,7 @@ impl Broker {
         }
 
         // Latency is measured for the first subscriber only.
-        if index == 0 {
+        if queue_index == 0 {
             system.answer(request, Outcome::Good);
         }
         if is_repeated { Ending::ChargedAgain } else { Ending::Charged }
@@ -451,7 +463,7 @@ impl Broker {
 
     pub fn on_timer(&mut self, system: &mut System, timer: Timer, request: Request) {
         let worker = request.tag as usize;
-        let index = self.queue_of(worker);
+        let queue_index = self.queue_of(worker);
         match timer {
             Timer::SendAck => {
                 if system.stations[worker].health == Health::Down {
@@ -467,12 +479,12 @@ impl Broker {
                 // A standard queue of SQS also accepts a delete that comes after the visibility
                 // timeout.
                 if was_unacked || self.settings.is_sqs() {
-                    self.message(index, &request).is_deleted = true;
+                    self.message(queue_index, &request).is_deleted = true;
                 }
             }
             Timer::VisibilityTimeout => {
                 let was_unacked = self.settle(&request);
-                if was_unacked && !self.message(index, &request).is_deleted {
+                if was_unacked && !self.message(queue_index, &request).is_deleted {
                     if let Some(attempt) = self.records.workers[worker].attempt_at(&request) {
                         attempt.timed_out_at = Some(system.now);
                     }

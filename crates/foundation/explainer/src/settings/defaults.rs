@@ -2,25 +2,28 @@
 
 use super::{Assignment, SettingKey, SettingSpec};
 
-/// The defaults of the real system that a topic models. They may differ from the settings' own
-/// defaults, which can never change, because released links leave out every setting that is at its
-/// default.
+/// The defaults of the real system that a topic models.
+///
+/// A setting can have two defaults. Its *real default* is the value in a new installation of the
+/// product. Its *link default* (`SettingSpec::default`) is the value that it gets if a link leaves
+/// it out. The link default can never change, because released links rely on it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct RealDefaults {
-    /// The product and its version, such as “Kafka 4.3”. Empty if the settings are not those of one
+    /// The product and its version, such as “Kafka 4.3”. Empty if the settings do not belong to one
     /// product.
     pub system: &'static str,
-    /// Each setting whose real default is not its own default.
+    /// Each setting whose real default differs from its link default.
     pub values: Vec<Assignment>,
     /// The keys of the settings that have no real default, because they describe the user's
-    /// situation, such as a number of servers, or choose a view. If this is empty, the Explore
-    /// screen assumes that of the settings which it is showing.
+    /// situation, such as a number of servers, or choose a view. If this list is empty, the Explore
+    /// screen treats the first few settings that it shows as having no real default, unless they
+    /// are in `values`.
     pub without_default: Vec<&'static str>,
 }
 
 impl RealDefaults {
-    /// For a topic that models no particular product: each setting has its own default.
+    /// For a topic that models no particular product: the real defaults are the link defaults.
     pub const OF_THE_MODEL: RealDefaults =
         RealDefaults { system: "", values: Vec::new(), without_default: Vec::new() };
 

@@ -96,11 +96,13 @@ impl Run {
 
     /// Whether a missed goal stays missed if all further requests go well, at the same rate.
     fn is_beyond_repair(&self, result: &GoalResult) -> bool {
-        if self.final_goals.is_some() {
+        let has_run_ended = self.final_goals.is_some();
+        if has_run_ended {
             return true;
         }
 
         let Goal { metric, most } = result.goal;
+        // Turns a share of the requests so far into a share of all requests of the run.
         let of_whole_run = |share: u64| share * self.engine.now() / self.end();
         match metric {
             Metric::Lost
@@ -111,14 +113,17 @@ impl Run {
             Metric::Backlog | Metric::Growth => false,
             Metric::Errors | Metric::Stale => of_whole_run(result.value) > most,
             Metric::P50 | Metric::P95 | Metric::P99 => {
-                // The lowest percentile above the goal says what share is too slow at least.
+                // The lowest percentile above the limit gives a lower bound for the share of slow
+                // requests: if p50 is above the limit, at least half of the requests so far are.
                 let totals = self.engine.totals();
                 let exceeded =
                     PERCENTILES.iter().find(|(percentile, _)| totals.get(*percentile) > most);
-                let too_slow = of_whole_run(exceeded.map_or(0, |(_, share)| *share));
+                let min_slow_share = of_whole_run(exceeded.map_or(0, |(_, share)| *share));
+                // The goal is lost if that share exceeds what the goal's own percentile allows,
+                // such as 1% for p99.
                 PERCENTILES
                     .iter()
-                    .any(|(percentile, allowed)| *percentile == metric && too_slow > *allowed)
+                    .any(|(percentile, allowed)| *percentile == metric && min_slow_share > *allowed)
             }
         }
     }

@@ -1,5 +1,8 @@
 //! Applies what only a line's neighbours reveal: headings, continued lines, labels without `=` or
 //! `:`, and the columns of tables. The rules themselves are in `notepad`.
+//!
+//! A line's `parts` are the byte ranges of its name, its calculation and its result. A `Reference`
+//! is a word that stands for other lines: `total`, for example, calculates the sum of lines above.
 
 use super::references::definition;
 use super::{Line, MOST_BYTES, MOST_LINES, Price, Sheet};
@@ -9,17 +12,25 @@ use crate::operator::Operator;
 use crate::parse::{self, Expr, Kind};
 use crate::reading::Reading;
 
+/// A text with any of these words is a calculation or a sentence, and not a label.
+const CALCULATION_WORDS: &str = "in to as x times plus minus of is";
+
 impl Line {
-    /// Corrects the line's parts according to its layout. `names` has the names so far, and `dashed`
-    /// those that a dash separates from their value.
+    /// Corrects the line's parts according to its layout. `names` has the names of the lines so
+    /// far, and `dashed` the names that a dash separates from their value, as in `Storage - 90 TB`.
     fn apply_layout(&mut self, names: &Names, dashed: &Names, begins_paragraph: bool) {
+        // For `- Total size: # in all`, `text` is `- Total size:`, `body` is `Total size:`, and
+        // `bare` is `Total size`.
         let text = without_remark(&self.text).trim_end();
         let body = notepad::without_bullet(text.trim_start());
         let bare = body.trim_matches(['|', '*', ' ', ':', '=', '?']);
         let is_continuation = self.layout == Layout::Continuation;
         let is_definition = self.name.is_some() && body.starts_with(char::is_alphabetic);
-        let is_heading = begins_paragraph && (bare.contains(' ') || body.ends_with(':'));
+        // `Total size` at the top of a paragraph heads the lines below it, and sums nothing, even
+        // if it lacks the marks of a `Layout::Heading`.
+        let may_be_title = begins_paragraph && (bare.contains(' ') || body.ends_with(':'));
 
+        // The first case that applies decides.
         if self.tag == Some(LineRole::Note) || self.layout == Layout::Decoration {
             self.parts = Parts::default();
         } else if is_continuation && !is_definition {
@@ -31,19 +42,22 @@ impl Line {
             self.parts = Parts { name: None, calculation: start..end, result };
         } else if self.layout == Layout::Heading {
             self.parts = Parts::default();
-        } else if !is_heading && self.is_label_of_sum(bare, names) {
-            // In `Total size`, the word `Total` is the calculation, and both words are the name.
+        } else if !may_be_title && self.is_label_of_sum(bare, names) {
+            // `Total size` means `Total size = total`: both words are the name, and the reference
+            // `Total` alone is the calculation.
             let word = words(bare).find(|word| Reference::at_start(word).is_some()).unwrap_or(bare);
             let range_of = |part: &str| text.find(part).map(|at| at..at + part.len());
             let name = if bare == word { None } else { range_of(bare) };
             self.parts =
                 Parts { name, calculation: range_of(word).unwrap_or_default(), result: None };
         } else if is_continuation {
+            // The line defines a name of its own, so it does not continue the line above after all.
             self.layout = Layout::Plain;
         } else if self.parts.name.is_none()
             && self.parts.result.is_none()
             && let Some((label, value)) = label_and_value(body, names, dashed)
         {
+            // `body` and `value` both end where `text` ends, so their lengths give their offsets.
             let start = text.len() - body.len();
             self.parts.name = Some(start..start + label.len());
             self.parts.calculation = text.len() - value.len()..text.len();
@@ -54,7 +68,7 @@ impl Line {
     /// Whether `text` is a label such as `Total size`, without a value.
     fn is_label_of_sum(&self, text: &str, names: &Names) -> bool {
         let is_only_label = text.chars().all(|letter| letter.is_alphabetic() || letter == ' ')
-            && !says(text, "in to as x times plus minus of is")
+            && !says(text, CALCULATION_WORDS)
             && words(text).count() <= 4;
         let names_other_line = self.name.is_none()
             && names.at_start(text).is_some_and(|(_, length)| length >= text.len());
@@ -148,14 +162,19 @@ impl Sheet {
 
     /// Gives a table's row the unit in its column's header, and multiplies it by a column of
     /// counts. A column of totals includes the count already. Returns `None` if nothing applies.
+    ///
+    /// Under `Item | Count | Size (GB)`, the row `disks | 4 | 500` becomes 4 × 500 GB, and its
+    /// calculation covers both cells. Under `Item | Count | Total (GB)`, it becomes 500 GB, and its
+    /// calculation covers only the last cell.
     fn apply_columns(&mut self, i: usize) -> Option<()> {
         let line = &self.lines[i];
         let Layout::Row(header) = line.layout else { return None };
         let titles = notepad::cells(&self.lines[header].text);
         let mut range = line.parts.calculation.clone();
         let separator = notepad::cell_separator(&line.text);
-        let first_letter = line.calculation().chars().next()?.len_utf8();
-        let up_to_value = line.text.get(..range.start + first_letter)?;
+        // The value's column is found by counting the cells up to the value's first letter.
+        let first_letter_bytes = line.calculation().chars().next()?.len_utf8();
+        let up_to_value = line.text.get(..range.start + first_letter_bytes)?;
         let column = notepad::cells_between(up_to_value, separator).len().checked_sub(1)?;
         let mut expr = with_column_unit(line.parsed.clone()?.expr, titles.get(column)?);
 
@@ -164,16 +183,18 @@ impl Sheet {
         let is_sum = |title: &&str| Reference::in_label(title).is_some();
         let is_product =
             pair.iter().any(|title| notepad::is_count_column(title)) && !pair.iter().any(is_sum);
-        let has_total =
+        let next_is_total =
             matches!(pair, [count, next] if notepad::is_count_column(count) && is_sum(next));
-        if is_product || has_total {
+        if is_product || next_is_total {
+            // Extend `range` to the end of the next cell, which begins at the byte `start`.
             let (_, later_cells) = line.text[range.end..].split_once(separator)?;
             let start = line.text.len() - later_cells.trim_start_matches(' ').len();
             range.end = start + line.text[start..].split(separator).next()?.trim_end().len();
             let cell =
                 parse::parse(&line.text, start..range.end, &self.names, Reading::default()).ok()?;
             let next = with_column_unit(cell.expr, titles[column + 1]);
-            if has_total {
+            if next_is_total {
+                // The total replaces the count, so `range` shrinks to the total's cell.
                 range.start = range.end - line.text[start..range.end].trim_start().len();
                 expr = next;
             } else {

@@ -56,16 +56,16 @@ pub struct Recorder {
     spans: Vec<(Time, Option<Time>)>,
     /// Set if the history has a non-register operation: a description such as "uses a queue", and
     /// the function's name.
-    foreign: Option<(&'static str, String)>,
+    first_unsupported_op: Option<(&'static str, String)>,
     /// How many records have an unknown function.
     unknown_count: u64,
     first_unknown_function: String,
     /// Whether a read returned a list.
-    lists: bool,
+    has_read_a_list: bool,
     /// Whether a read returned a number.
-    numbers: bool,
+    has_read_a_number: bool,
     /// Whether the input contains a checker's result (a record with `valid?`).
-    analysis: bool,
+    has_checker_result: bool,
 }
 
 /// The canonical string by which values are compared. 3 and "3" are equal, since many clients
@@ -147,7 +147,7 @@ impl Recorder {
     pub fn add(&mut self, form: &Form) -> Result<(), String> {
         let fields = Fields::of(form);
         if fields.get(&[Name::Valid]).is_some() {
-            self.analysis = true;
+            self.has_checker_result = true;
             return Ok(());
         }
         let mut begin = fields.get(&[Name::Start]).and_then(time::of);
@@ -192,7 +192,8 @@ impl Recorder {
         match fields.function().or(assumed) {
             Some(Function::Foreign(does)) => {
                 // `finish` explains this once for the whole history.
-                self.foreign.get_or_insert((does, word.unwrap_or_default().to_string()));
+                self.first_unsupported_op
+                    .get_or_insert((does, word.unwrap_or_default().to_string()));
                 Err(String::new())
             }
             Some(function) => Ok(function),
@@ -252,8 +253,8 @@ impl Recorder {
             }
         };
 
-        self.lists |= is_read && matches!(value, Form::List(_));
-        self.numbers |= is_read && matches!(value, Form::Number(_));
+        self.has_read_a_list |= is_read && matches!(value, Form::List(_));
+        self.has_read_a_number |= is_read && matches!(value, Form::Number(_));
         Ok((key, kind))
     }
 

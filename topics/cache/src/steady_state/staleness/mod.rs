@@ -21,13 +21,16 @@ pub struct Staleness {
     pub by_key: Vec<SampleKey>,
 }
 
-/// The write strategy to compare with: deleting the entry, or not doing so if the chosen one does.
+/// The write strategy to compare with. It deletes the entry on each write if the chosen strategy
+/// does not, and the other way round.
 struct Alternative {
     has_deletes: bool,
     /// Its share of stale reads, with the chosen time to live.
     stale_share: f64,
     /// What that share would be if every delete arrived, so that only races with loads remain.
     stale_share_from_races: f64,
+    /// Whether the shares are only rough, because more loads overlap a delete of their key than the
+    /// formulas assume.
     is_rough: bool,
 }
 
@@ -49,7 +52,11 @@ pub struct SampleKey {
 /// At most four keys, whose ranks are powers of ten.
 fn sample_keys(cache: &SteadyCache) -> Vec<SampleKey> {
     let keys = cache.settings().keys;
-    let factor = 10_u32.pow(keys.max(10).ilog10().div_ceil(3));
+    // Three steps lead from the first of four ranks to the last. A million keys give the ranks 1,
+    // 100, 10,000 and 1,000,000.
+    const MAX_STEPS: u32 = 3;
+    let powers_of_ten = keys.max(10).ilog10();
+    let factor = 10_u32.pow(powers_of_ten.div_ceil(MAX_STEPS));
     let sample = |rank| {
         let rates = cache.traffic.rates_at_rank(rank);
         let reads =
@@ -66,14 +73,14 @@ impl Staleness {
     pub(super) fn of(cache: SteadyCache) -> Staleness {
         let settings = cache.settings();
         let traffic = &cache.traffic;
-        let has_deletes = !settings.write.deletes();
-        let write = if has_deletes { WriteStrategy::Delete } else { WriteStrategy::Around };
+        let alternative_deletes = !settings.write.deletes();
+        let write = if alternative_deletes { WriteStrategy::Delete } else { WriteStrategy::Around };
         let alternative_conditions = Conditions::of(&Settings { write, ..settings.clone() });
         let stale_share = |conditions| traffic.reads_within_capacity(conditions).stale_share();
 
         let without_lost_deletes = Conditions { undeleted_share: 0.0, ..alternative_conditions };
         let alternative = Alternative {
-            has_deletes,
+            has_deletes: alternative_deletes,
             stale_share: stale_share(alternative_conditions),
             stale_share_from_races: stale_share(without_lost_deletes),
             is_rough: traffic.has_much_overlap(&alternative_conditions),
@@ -107,7 +114,10 @@ impl Staleness {
     fn longest_age(&self) -> Option<f64> {
         let conditions = &self.cache.conditions;
         let age_when_stored = match conditions.overwrite_window {
+            // Writes store their values, so a stale value comes from a load that overwrites one,
+            // at most `window` later. Half a round trip is one way between client and cache.
             Some(window) => window + conditions.cache_round_trip / 2.0,
+            // A loaded value can already be behind the database when it is stored.
             None => conditions.value_lag(),
         };
         let longest = (conditions.ttl + age_when_stored) * SECOND as f64;

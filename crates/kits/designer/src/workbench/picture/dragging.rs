@@ -2,6 +2,9 @@
 //! part to another, or brings a new part from the palette.
 //!
 //! A *plug* is the small round handle on a card from which a wire is pulled.
+//!
+//! A part's *place* is its area in the picture, and its `Spot` is the position that is stored with
+//! the design. `view.text` is the size of the text, which is one em.
 
 use super::plan::Plan;
 use super::{Bands, Picture, Shown, cards, stickies};
@@ -23,6 +26,9 @@ const PLUG_REACH: Em = Em(0.9);
 const WIRE_REACH: Em = Em(1.8);
 /// At how many points the distance to a wire is measured.
 const POINTS_OF_A_WIRE: u8 = 24;
+
+/// A refusal with an empty reason shows no message.
+const NO_MESSAGE: &str = "";
 
 /// What the pointer has picked up.
 #[derive(Clone, Copy)]
@@ -58,7 +64,10 @@ impl Intent {
 fn plug(run: &Run, plan: &Plan, part: usize) -> Option<Point> {
     let can_call = Kind::ALL.into_iter().any(|kind| run.design().parts[part].kind.may_join(kind));
     can_call.then(|| {
-        plan.direction.turned(plan.direction.turned_area(plan.places[part]).right_middle())
+        // The plug is on the side where the flow leaves the card. Turn the card so that the flow
+        // runs to the right, take its right side, and turn that point back.
+        let turned_card = plan.direction.turned_area(plan.places[part]);
+        plan.direction.turned(turned_card.right_middle())
     })
 }
 
@@ -132,8 +141,8 @@ impl<'a> Surface<'a> {
     }
 
     fn wire_at(&self, point: Point) -> Option<usize> {
-        let distances = self.plan.stations.iter().map(|stations| {
-            let route = self.plan.route(stations, self.view.text);
+        let distances = self.plan.stations.iter().map(|waypoints| {
+            let route = self.plan.route(waypoints, self.view.text);
             let points = (0..=POINTS_OF_A_WIRE)
                 .map(|step| route.point_at(f32::from(step) / f32::from(POINTS_OF_A_WIRE)));
             points.map(|on_wire| on_wire.distance_to(point)).fold(f32::MAX, f32::min)
@@ -162,7 +171,7 @@ pub fn stroke(
     from: Point,
     to: Point,
 ) -> Result<Command, &'static str> {
-    Ok(match Surface::new(run, view, shown).intent(from, to).ok_or("")? {
+    Ok(match Surface::new(run, view, shown).intent(from, to).ok_or(NO_MESSAGE)? {
         Intent::Place(spots) => Command::new(&key(&["board", "place"]), &write_spots(&spots)),
         Intent::MoveNote(note, spot) => {
             Command::new(&note_key("move-note", note), &write_spots(&[spot]))
@@ -182,13 +191,15 @@ pub fn dropped(run: &Run, view: &View, shown: Shown, tool: &str, point: Point) -
     let surface = Surface::new(run, view, shown);
     let plan = &surface.plan;
     if !tool.starts_with(&key(&["add"])) {
+        // The tool adds no part, but a sticky note, which only needs a spot.
         return Command::new(tool, &write_spots(&[plan.spot_of(point.into())]));
     }
-    // The new part joins the nearest of those that come before it, if there is one.
+    // The new part joins the nearest part that comes before it in the flow, if there is one. All
+    // other parts get a penalty that is longer than any distance on the sheet.
     let distance = |place: &Area| {
         let is_before = plan.direction.turned_area(*place).right() < plan.direction.turned(point).x;
-        place.middle().distance_to(point)
-            + if is_before { 0.0 } else { plan.sheet.w + plan.sheet.h }
+        let penalty = if is_before { 0.0 } else { plan.sheet.w + plan.sheet.h };
+        place.middle().distance_to(point) + penalty
     };
     let Some(neighbour) = nearest(plan.places.iter().map(distance), f32::MAX) else {
         return Command::new(tool, "");

@@ -1,5 +1,8 @@
 //! Completes a history after its last record: orders the events, converts their times, and
 //! recognises input that is not a history of registers.
+//!
+//! `Read` is the result of reading the input, and `Kind::Read` is an operation on a register. Until
+//! this module has run, an operation's `invoked` and `completed` hold indexes, and not times.
 
 use super::{EARLIEST, Recorder};
 use crate::history::{Before, Kind, Op, Outcome};
@@ -7,13 +10,19 @@ use crate::jepsen::Read;
 use crate::jepsen::time::Time;
 use sim::order;
 
+/// Later times are clamped to this, far below `u64::MAX`, which stands for “never ends”.
+const MAX_MICROS: u64 = u64::MAX >> 3;
+
 impl Recorder {
     /// Completes the history after the last record, and returns it.
     pub fn finish(mut self) -> Read {
         self.read.instead = self.unsupported_history_reason();
-        let unread = |op: &&Op| op.outcome == Outcome::Ok && op.kind == Kind::Read(None);
-        self.read.unread = self.read.history.ops.iter().filter(unread).count() as u64;
+        let is_read_without_value =
+            |op: &&Op| op.outcome == Outcome::Ok && op.kind == Kind::Read(None);
+        self.read.unread =
+            self.read.history.ops.iter().filter(is_read_without_value).count() as u64;
         self.read.history.before = Before::Unknown;
+        // The records are either all events, or all whole operations, which have `spans`.
         if self.spans.is_empty() {
             self.order_events();
         } else {
@@ -26,12 +35,13 @@ impl Recorder {
     fn unsupported_history_reason(&self) -> Option<String> {
         let limit =
             "but only reads, writes and compare-and-set (cas) of single values can be checked";
-        if let Some((does, word)) = &self.foreign {
+        // `does` is a phrase such as “uses a queue”, and `word` is the function's name.
+        if let Some((does, word)) = &self.first_unsupported_op {
             // What the reads return shows whether `add` belongs to a set or a counter.
             let adds = does.starts_with("adds");
-            let does = if adds && self.lists {
+            let does = if adds && self.has_read_a_list {
                 "adds to a set"
-            } else if adds && self.numbers {
+            } else if adds && self.has_read_a_number {
                 "adds to a counter"
             } else {
                 does
@@ -49,7 +59,7 @@ impl Recorder {
                       Jepsen’s history.edn.";
         let nothing = "There is no operation in this text. Maps of EDN or JSON are needed, or \
                        lines such as “0 :invoke :write 3”.";
-        match (ops, self.analysis) {
+        match (ops, self.has_checker_result) {
             (0, true) => Some(result.into()),
             (0, false) if self.read.ignored > 0 && self.read.bad.is_empty() => Some(nothing.into()),
             _ => None,
@@ -58,14 +68,16 @@ impl Recorder {
 
     /// Converts the operations' start and end times to microseconds since the earliest timestamp.
     fn order_operations(&mut self) {
-        let all = || self.spans.iter().flat_map(|(begin, end)| [Some(*begin), *end]).flatten();
-        let real = all().any(|time| matches!(time, Time::Real(_)));
-        let first = all().map(|time| time.micros(real)).min().unwrap_or(0);
-        let moment =
-            |time: Time| (time.micros(real) - first).clamp(0, i128::from(u64::MAX >> 3)) as u64;
+        let all_times =
+            || self.spans.iter().flat_map(|(begin, end)| [Some(*begin), *end]).flatten();
+        let is_in_seconds = all_times().any(|time| matches!(time, Time::Real(_)));
+        let first = all_times().map(|time| time.micros(is_in_seconds)).min().unwrap_or(0);
+        let micros_since_first = |time: Time| {
+            (time.micros(is_in_seconds) - first).clamp(0, i128::from(MAX_MICROS)) as u64
+        };
         for (op, (begin, end)) in self.read.history.ops.iter_mut().zip(&self.spans) {
-            op.invoked = moment(*begin);
-            op.completed = end.map(moment);
+            op.invoked = micros_since_first(*begin);
+            op.completed = end.map(micros_since_first);
         }
         self.read.timed = true;
     }
@@ -77,7 +89,8 @@ impl Recorder {
             self.read.first_index = (least > 1).then_some(least);
             self.read.missing = most.abs_diff(least).saturating_add(1).saturating_sub(count);
         }
-        if self.read.first_index.is_some() || self.read.headless > 0 {
+        let has_completion_without_invocation = self.read.headless > 0;
+        if self.read.first_index.is_some() || has_completion_without_invocation {
             self.read.history.before = Before::Midway;
         }
 
@@ -110,18 +123,19 @@ impl Recorder {
             }
             _ => {}
         }
+        // If a client's first event is a completion, its operation begins with the history.
         for op in self.read.history.ops.iter_mut().filter(|op| op.invoked == EARLIEST) {
             op.invoked = 0;
         }
     }
 
     /// Replaces the event indexes stored in each operation's `invoked` and `completed` with
-    /// timestamps from `moments`.
-    fn move_events(&mut self, moments: &[u64]) {
-        let moment = |place: u64| moments.get(place as usize).copied().unwrap_or(place);
+    /// the events' `times`. `EARLIEST` is no event's index, and stays as it is.
+    fn move_events(&mut self, times: &[u64]) {
+        let time_of = |event: u64| times.get(event as usize).copied().unwrap_or(event);
         for op in &mut self.read.history.ops {
-            op.invoked = moment(op.invoked);
-            op.completed = op.completed.map(moment);
+            op.invoked = time_of(op.invoked);
+            op.completed = op.completed.map(time_of);
         }
     }
 }
