@@ -15,7 +15,7 @@ const LEAST_PEOPLE_HEIGHT: Em = Em(3.4);
 const SIGN_HEIGHT: Em = Em(2.2);
 /// A narrower client has no room for a price.
 const PRICED_WIDTH: Em = Em(4.6);
-const WIDEST_ANSWER: Em = Em(7.5);
+const MAX_ANSWER_WIDTH: Em = Em(7.5);
 const FILTER_HEIGHT: Em = Em(1.2);
 /// More clients than this are drawn as servers.
 const MOST_NAMED: usize = 5;
@@ -131,7 +131,7 @@ fn draw_request(
     {
         return pieces::bubble(sketch, world, request.key, area, pieces::colour_of(world, request));
     }
-    let area = area.padded(sketch.space.tiny, 0.0).narrowed_to(WIDEST_ANSWER * sketch.em);
+    let area = area.padded(sketch.space.tiny, 0.0).narrowed_to(MAX_ANSWER_WIDTH * sketch.em);
     let (shape, price) = area.split_left(0.34 * area.w);
     pieces::bubble(sketch, world, request.key, shape, pieces::colour_of(world, request));
     let look = if world.is_stale(request) {

@@ -14,7 +14,7 @@ use sketch::sizes::{CELL_CORNER, HAIRLINE, THIN};
 use sketch::{Area, Em, Look, Place, Sketch, Style, Text, Track, faded};
 
 const LARGEST_SIGN: Em = Em(5.0);
-const HIGHEST_BITS: Em = Em(2.6);
+const MAX_BITS_HEIGHT: Em = Em(2.6);
 /// A larger filter is drawn by a sample of its bits.
 const MOST_BITS: usize = 600;
 const MOST_EXAMPLES: usize = 16;
@@ -31,7 +31,7 @@ pub fn scene(world: &World, filter: &Bloom, view: &View) -> Scene {
     let mut sketch = Sketch::new(view);
     let sign = Track::rest().at_most(LARGEST_SIGN * sketch.em);
     let gap = Track::share(0.6).at_most(LARGEST_SIGN * sketch.em);
-    let strip = Track::share(0.5).at_most(HIGHEST_BITS * sketch.em);
+    let strip = Track::share(0.5).at_most(MAX_BITS_HEIGHT * sketch.em);
     let tracks =
         [sketch.note_row(2), sketch.lines(2), sign, gap, sign, gap, strip, sketch.lines(1)];
     let [note, verdict, key, _, probes, _, bits, name] =

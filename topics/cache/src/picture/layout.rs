@@ -29,14 +29,14 @@ const ROOMY_BODY: Em = Em(19.0);
 const HISTORY_HEIGHT: Em = Em(8.0);
 const TIMES_HEIGHT: Em = Em(3.9);
 const READS_HEIGHT: Em = Em(2.4);
-const HIGHEST_SHELF: Em = Em(11.5);
+const MAX_SHELF_HEIGHT: Em = Em(11.5);
 /// With more products, their width limits their size, and the shelf is lower.
 const MOST_LARGE_PRODUCTS: u64 = 6;
-const HIGHEST_LOW_SHELF: Em = Em(8.5);
+const MAX_LOW_SHELF_HEIGHT: Em = Em(8.5);
 /// The way to the shelf must look much shorter than the road.
 const LONGEST_WAY: Em = Em(7.5);
-const HIGHEST_APPLICATION: Em = Em(12.5);
-const HIGHEST_ROAD: Em = Em(8.0);
+const MAX_APPLICATION_HEIGHT: Em = Em(12.5);
+const MAX_ROAD_HEIGHT: Em = Em(8.0);
 const LEAST_HEIGHT_WITH_NOTE: Em = Em(21.5);
 /// The room under the shelf for the line between two prices that differ.
 const MISMATCH_HEIGHT: Em = Em(4.0);
@@ -45,7 +45,7 @@ const WIDE: Em = Em(52.0);
 /// More entries than this are drawn in several rows.
 const LONGEST_ROW: u64 = 12;
 const CLOSE_UP_READS_HEIGHT: Em = Em(3.2);
-const HIGHEST_CLOSE_UP: Em = Em(24.0);
+const MAX_CLOSE_UP_HEIGHT: Em = Em(24.0);
 const NAMED_CLIENT: Em = Em(7.0);
 /// The most that named clients take of the room left of the database.
 const WIDEST_APPLICATION: f32 = 0.64;
@@ -107,7 +107,7 @@ impl Layout {
             sketch.space.large,
             [
                 sketch.note_row(if stage.w < WIDE * em { 2 } else { 1 }),
-                Track::rest().at_most(HIGHEST_CLOSE_UP * em),
+                Track::rest().at_most(MAX_CLOSE_UP_HEIGHT * em),
                 Track::fixed(CLOSE_UP_READS_HEIGHT * em).only_if(view.parts.has(Extra::Reads)),
                 sketch.lines(1).only_if(view.parts.has(Extra::Counters)),
                 Track::share(1.6).only_if(view.parts.has(Extra::History)),
@@ -118,7 +118,7 @@ impl Layout {
         let [cycle, cache] =
             body.columns(sketch.space.large, [Track::share(0.65).only_if(has_loop), Track::rest()]);
         let cache = if has_loop {
-            cache.flattened_to(cache.h.min(cache.w / 2.0).min(HIGHEST_SHELF * em))
+            cache.flattened_to(cache.h.min(cache.w / 2.0).min(MAX_SHELF_HEIGHT * em))
         } else {
             cache
         };
@@ -244,12 +244,12 @@ impl Layout {
         let highest_shelf = if is_high {
             body.h
         } else if world.capacity <= MOST_LARGE_PRODUCTS {
-            HIGHEST_SHELF * em
+            MAX_SHELF_HEIGHT * em
         } else {
-            HIGHEST_LOW_SHELF * em
+            MAX_LOW_SHELF_HEIGHT * em
         };
         let body = body.flattened_to(
-            body.h.min(em + highest_shelf + LONGEST_WAY * em + HIGHEST_APPLICATION * em),
+            body.h.min(em + highest_shelf + LONGEST_WAY * em + MAX_APPLICATION_HEIGHT * em),
         );
         let [head, shelves, ways, floor] = body.rows(
             0.0,
@@ -258,7 +258,7 @@ impl Layout {
                 Track::share(if is_high || view.parts.has(Extra::Order) { 1.5 } else { 1.1 })
                     .at_most(highest_shelf),
                 Track::share(0.85).at_most(LONGEST_WAY * em),
-                Track::share(1.2).at_most(HIGHEST_APPLICATION * em),
+                Track::share(1.2).at_most(MAX_APPLICATION_HEIGHT * em),
             ],
         );
 
@@ -284,8 +284,9 @@ impl Layout {
         let (mismatch, below) = middle.split_top(
             (MISMATCH_HEIGHT * em).min(middle.h / if is_note_on_top { 5.0 } else { 4.2 }),
         );
-        let (open, road) = below
-            .split_bottom((HIGHEST_ROAD * em).min(below.h * if needs_middle { 0.3 } else { 0.4 }));
+        let (open, road) = below.split_bottom(
+            (MAX_ROAD_HEIGHT * em).min(below.h * if needs_middle { 0.3 } else { 0.4 }),
+        );
         let open = if nodes == 0 { open.union(middle.in_row(shelves)) } else { open };
         let open = open.split_left(space.huge + space.large).1.split_right(space.large).0;
         let [inner_note, crowd] =

@@ -15,7 +15,7 @@ use sim::Micros;
 use sketch::sizes::{CARD_CORNER, DOT_RADIUS, MEDIUM, THICK};
 use sketch::{Area, Em, Look, Path, Place, Size, Sketch, Style, Text, Track};
 
-const HIGHEST_SERVER: Em = Em(10.0);
+const MAX_SERVER_HEIGHT: Em = Em(10.0);
 const BROADCAST_WIDTH: Em = Em(1.4);
 const USER_WIDTH: Em = Em(6.5);
 const USER_WIDTH_ON_PHONE: Em = Em(5.4);
@@ -33,7 +33,7 @@ pub fn scene(world: &World, at: Micros, view: &View) -> Scene {
     let grid = all.grid(1, world.nodes.len(), sketch.space.medium);
     let servers: Vec<_> = grid
         .cells()
-        .map(|cell| cell.flattened_to(cell.h.min(HIGHEST_SERVER * sketch.em)))
+        .map(|cell| cell.flattened_to(cell.h.min(MAX_SERVER_HEIGHT * sketch.em)))
         .collect();
 
     let mut shelved = Vec::new();

@@ -28,7 +28,7 @@ const FEW_FREE: usize = 4;
 const MOST_ON_A_DIAL: usize = 16;
 /// From this height on, several rows of products leave a line for a caption under the last one.
 const ROOMY_SECTION: Em = Em(8.0);
-const LOWEST_FALL: Em = Em(4.0);
+const MIN_FALL_HEIGHT: Em = Em(4.0);
 
 /// One list of a policy, and where its entries are drawn.
 pub struct Section<'a> {
@@ -354,7 +354,7 @@ fn draw_evicted(sketch: &mut Sketch, picture: &Picture, node: &Node, last: Optio
 
     let [air, name] = picture.layout.drop.rows(0.0, [Track::rest(), sketch.lines(1)]);
     let air = match last.filter(|cell| picture.has(Extra::Order) && cell.h < air.h / 2.0) {
-        Some(cell) => air.bottom_part(cell.h.max(LOWEST_FALL * sketch.em).min(air.h)),
+        Some(cell) => air.bottom_part(cell.h.max(MIN_FALL_HEIGHT * sketch.em).min(air.h)),
         None => air,
     };
     let size = (ICON * sketch.em).max(air.h / 4.0).min(air.shorter_side() / 1.5);

@@ -9,7 +9,7 @@ use sketch::{Area, Em, Place, Sketch, Style, Text, Track};
 use std::ops::Range;
 
 pub const LOWEST_ROW: Em = Em(2.1);
-const HIGHEST_ROW: Em = Em(7.0);
+const MAX_ROW_HEIGHT: Em = Em(7.0);
 /// The share of a row that the value may take.
 const WIDEST_VALUE: f32 = 0.62;
 
@@ -33,7 +33,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, bars: &[Bar]) {
     let is_cut = bars.len() > fit(area.h);
     let [room, more] = area.rows(0.0, [Track::rest(), sketch.lines(1).only_if(is_cut)]);
     let shown = bars.len().min(fit(room.h));
-    let room = room.flattened_to(HIGHEST_ROW * sketch.em * shown as f32);
+    let room = room.flattened_to(MAX_ROW_HEIGHT * sketch.em * shown as f32);
 
     let names: Vec<_> = bars.iter().map(|bar| bar.name.clone()).collect();
     for (nth, bar) in bars.iter().take(shown).enumerate() {

@@ -13,10 +13,10 @@ use sketch::{Area, Em, Path, Place, Point, Sketch, Style, Text, Track};
 
 /// A custom name of an item is shortened to this many letters.
 const LONGEST_ITEM: usize = 10;
-const HIGHEST_ITEM: Em = Em(2.4);
+const MAX_ITEM_HEIGHT: Em = Em(2.4);
 /// With this much room for each item, it is a stack of coins under its name.
-const LOWEST_STACK: Em = Em(11.0);
-const NARROWEST_STACK: Em = Em(5.5);
+const MIN_STACK_HEIGHT: Em = Em(11.0);
+const MIN_STACK_WIDTH: Em = Em(5.5);
 const COIN_WIDTH: Em = Em(5.0);
 const COIN_HEIGHT: Em = Em(0.5);
 
@@ -94,9 +94,9 @@ impl Painter<'_> {
         }
 
         let texts: Vec<_> = items.iter().map(words).collect();
-        let has_coins = body.h >= LOWEST_STACK * sketch.em
-            && body.w >= NARROWEST_STACK * sketch.em * items.len() as f32;
-        let room = body.top_part(HIGHEST_ITEM * sketch.em * items.len() as f32);
+        let has_coins = body.h >= MIN_STACK_HEIGHT * sketch.em
+            && body.w >= MIN_STACK_WIDTH * sketch.em * items.len() as f32;
+        let room = body.top_part(MAX_ITEM_HEIGHT * sketch.em * items.len() as f32);
         let [names, bars] = room.columns(
             sketch.space.small,
             [sketch.column_for(&texts), Track::rest().at_least(THICK)],

@@ -17,13 +17,13 @@ const MOST_DEPTH: usize = 4;
 const MOST_PARTS: usize = 60;
 /// Among more parts than this, equal neighbours share one bar.
 const MOST_EQUAL_BARS: usize = 2;
-const NARROWEST_CELL: Em = Em(5.0);
-const WIDEST_CELL: Em = Em(16.0);
-const HIGHEST_CELL: Em = Em(6.0);
-const HIGHEST_CARD: Em = Em(3.6);
+const MIN_CELL_WIDTH: Em = Em(5.0);
+const MAX_CELL_WIDTH: Em = Em(16.0);
+const MAX_CELL_HEIGHT: Em = Em(6.0);
+const MAX_CARD_HEIGHT: Em = Em(3.6);
 /// From this width, a part has room for a server beside its words.
 const WIDE_PART: Em = Em(8.0);
-const LOWEST_CELL: Em = Em(2.2);
+const MIN_CELL_HEIGHT: Em = Em(2.2);
 const YEAR_SECONDS: f64 = 365.0 * 86_400.0;
 
 /// A single part, or a group of `parts` in series or in parallel.
@@ -85,7 +85,7 @@ pub fn draw_with_downtimes(sketch: &mut Sketch, eval: &Eval, before: Option<&Eva
     let room = titled(sketch, &eval.title(line), Text::note(&remark.unwrap_or_default()));
 
     let mut compared = whole.downtime_bars(earlier.as_ref());
-    let least_of_parts = (LOWEST_CELL * sketch.em * whole.size().rows as f32).min(room.h);
+    let least_of_parts = (MIN_CELL_HEIGHT * sketch.em * whole.size().rows as f32).min(room.h);
     let room_for_bars = room.h - least_of_parts - sketch.space.medium;
     if earlier.is_some() && room_for_bars < LOWEST_ROW * sketch.em * compared.len() as f32 {
         compared.pop();
@@ -266,11 +266,11 @@ impl Block {
         let is_series = self.needed.is_none() && !self.parts.is_empty();
         let chain = if is_series { &self.parts[..] } else { std::slice::from_ref(self) };
         let breaks =
-            (NARROWEST_CELL * sketch.em * columns as f32 / room.w.max(1.0) * 1.05) as usize;
+            (MIN_CELL_WIDTH * sketch.em * columns as f32 / room.w.max(1.0) * 1.05) as usize;
         let pieces = chain.chunks(chain.len().div_ceil(breaks + 1));
         let count = pieces.len();
-        let room = room.narrowed_to(WIDEST_CELL * sketch.em * columns as f32);
-        let room = room.flattened_to(HIGHEST_CELL * sketch.em * (rows * count) as f32);
+        let room = room.narrowed_to(MAX_CELL_WIDTH * sketch.em * columns as f32);
+        let room = room.flattened_to(MAX_CELL_HEIGHT * sketch.em * (rows * count) as f32);
 
         for (nth, piece) in pieces.enumerate() {
             let row = room.row(nth, count);
@@ -319,7 +319,7 @@ impl Block {
 
     /// Draws a card with the part's availability and name, and a wire on each side.
     fn draw_part(&self, sketch: &mut Sketch, cell: Area, names: &[String]) {
-        let card = cell.scaled(0.82).flattened_to(HIGHEST_CARD * sketch.em);
+        let card = cell.scaled(0.82).flattened_to(MAX_CARD_HEIGHT * sketch.em);
         wire(sketch, &[cell.left_middle(), card.left_middle()]);
         wire(sketch, &[cell.right_middle(), card.right_middle()]);
         let up = self.downtime.map_or("?".into(), |down| percent(1.0 - down, down));

@@ -18,10 +18,10 @@ const MOST_YEARS: usize = 10;
 const USUAL_GROUPS: usize = 5;
 /// Through how many lines a time and a number of copies are looked for.
 const MOST_STEPS: usize = 4;
-const WIDEST_PILE: Em = Em(3.2);
-const WIDEST_SINGLE_PILE: Em = Em(6.0);
+const MAX_PILE_WIDTH: Em = Em(3.2);
+const MAX_SINGLE_PILE_WIDTH: Em = Em(6.0);
 const DISK_HEIGHT: Em = Em(0.3);
-const LOWEST_PILE: Em = Em(1.8);
+const MIN_PILE_HEIGHT: Em = Em(1.8);
 const NEW_DATA: Ink = Ink::with_alpha(Token::Green, 130);
 
 pub struct Piles {
@@ -73,10 +73,10 @@ impl Piles {
 impl Painter<'_> {
     pub fn piles(&self, sketch: &mut Sketch, body: Area, line: usize, piles: &Piles) {
         let axis = sketch.lines(1).optional().only_if(piles.seconds.is_some());
-        let [room, axis] =
-            body.rows(0.0, [Track::rest().at_least((LOWEST_PILE * sketch.em).min(body.h)), axis]);
+        let [room, axis] = body
+            .rows(0.0, [Track::rest().at_least((MIN_PILE_HEIGHT * sketch.em).min(body.h)), axis]);
         let groups = piles.years().or(piles.seconds.map(|_| USUAL_GROUPS)).unwrap_or(1);
-        let widest = if groups == 1 { WIDEST_SINGLE_PILE } else { WIDEST_PILE } * sketch.em;
+        let widest = if groups == 1 { MAX_SINGLE_PILE_WIDTH } else { MAX_PILE_WIDTH } * sketch.em;
 
         // Half a pile's width separates two groups.
         let step = piles.copies as f32 + 0.5;

@@ -9,11 +9,11 @@ use sim::order;
 use sketch::sizes::LINE_HEIGHT;
 use sketch::{Area, Em, Size, Sketch, Track};
 
-const NARROWEST_PANEL: Em = Em(8.5);
-const LOWEST_ROW: Em = Em(5.0);
-const HIGHEST_ROW: Em = Em(24.0);
+const MIN_PANEL_WIDTH: Em = Em(8.5);
+const MIN_ROW_HEIGHT: Em = Em(5.0);
+const MAX_ROW_HEIGHT: Em = Em(24.0);
 /// Formulas are left out if they would leave less than this for the shapes.
-const LOWEST_SHAPE: Em = Em(3.4);
+const MIN_SHAPE_HEIGHT: Em = Em(3.4);
 /// From this height, the rows of a whole service have wide gaps.
 const ROOMY_SERVICE: Em = Em(36.0);
 /// From this width, a note has one line.
@@ -63,10 +63,10 @@ impl<'a> Painter<'a> {
         let mut tracks: Vec<_> = rows
             .iter()
             .map(|row| Track::share(self.row_weight(row, is_whole_service)))
-            .map(|track| track.at_most(HIGHEST_ROW * sketch.em))
+            .map(|track| track.at_most(MAX_ROW_HEIGHT * sketch.em))
             .collect();
 
-        let is_low = stage.h < LOWEST_ROW * sketch.em * (rows.len() + 1) as f32;
+        let is_low = stage.h < MIN_ROW_HEIGHT * sketch.em * (rows.len() + 1) as f32;
         let is_brief = is_low || (is_whole_service && sketch.size == Size::Phone && omitted == 0);
         let lines = if stage.w >= WIDE_NOTE * sketch.em || is_brief { 1 } else { 2 };
         // An author's note does not replace the warning that lines are faulty or left out.
@@ -149,7 +149,7 @@ impl<'a> Painter<'a> {
 
         // All shapes of a row begin below its highest heading.
         let mut all = headings(has_formulas);
-        if has_formulas && band.h - height(&all) < LOWEST_SHAPE * sketch.em {
+        if has_formulas && band.h - height(&all) < MIN_SHAPE_HEIGHT * sketch.em {
             all = headings(false);
         }
         let height = height(&all).min(band.h);
@@ -195,8 +195,8 @@ impl<'a> Painter<'a> {
     /// The rows of as many panels as fit.
     fn fitting_rows(&self, sketch: &Sketch) -> Rows<'a> {
         let stage = sketch.stage();
-        let most_rows = (((stage.h - sketch.em) / (LOWEST_ROW * sketch.em)) as usize).max(1);
-        let most_columns = ((stage.w / (NARROWEST_PANEL * sketch.em)) as usize).clamp(2, 5);
+        let most_rows = (((stage.h - sketch.em) / (MIN_ROW_HEIGHT * sketch.em)) as usize).max(1);
+        let most_columns = ((stage.w / (MIN_PANEL_WIDTH * sketch.em)) as usize).clamp(2, 5);
         let ends_in_racks = matches!(self.panels, [_, _, Panel { form: Form::Racks { .. }, .. }]);
         let usual_columns = if ends_in_racks || (sketch.size == Size::Phone && self.day().is_none())
         {

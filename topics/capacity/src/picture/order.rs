@@ -19,8 +19,8 @@ const SPARE: Token = Token::Gold;
 const DATA: Token = Token::Green;
 const OMITTED: Token = Token::Orange;
 const HEADLINE_SCALE: f32 = 1.5;
-const LOWEST_ROW: Em = Em(5.0);
-const HIGHEST_ROW: Em = Em(21.0);
+const MIN_ROW_HEIGHT: Em = Em(5.0);
+const MAX_ROW_HEIGHT: Em = Em(21.0);
 const METERS_WIDTH: Em = Em(13.0);
 /// The share of a row that the meters may take.
 const WIDEST_METERS: f32 = 0.46;
@@ -33,8 +33,8 @@ const THINNEST_METER: Em = Em(0.25);
 const METER_ROW: Em = Em(2.0);
 /// The share of the picture's height that the remarks may take.
 const HIGHEST_REMARKS: f32 = 0.2;
-const LOWEST_SHARDS: Em = Em(3.0);
-const HIGHEST_SHARD: Em = Em(4.0);
+const MIN_SHARDS_HEIGHT: Em = Em(3.0);
+const MAX_SHARD_HEIGHT: Em = Em(4.0);
 /// The room that one database server needs at least, in square pixels.
 const LEAST_DATABASE_ROOM: f32 = 130.0;
 /// A database server's width, divided by its height.
@@ -137,11 +137,11 @@ impl Painter<'_> {
     /// Draws a row for each kind of machine, as far as they fit.
     fn order_rows(&self, sketch: &mut Sketch, area: Area, order: &Order) {
         let kinds = order.fleets.len() + order.database.iter().len();
-        let shown = kinds.min(((area.h / (LOWEST_ROW * sketch.em)) as usize).max(1));
+        let shown = kinds.min(((area.h / (MIN_ROW_HEIGHT * sketch.em)) as usize).max(1));
         let [area, more] = area.rows(0.0, [Track::rest(), sketch.lines(1).only_if(shown < kinds)]);
         let rows = area.rows_of(
             sketch.space.large,
-            vec![Track::rest().at_most(HIGHEST_ROW * sketch.em); shown],
+            vec![Track::rest().at_most(MAX_ROW_HEIGHT * sketch.em); shown],
         );
         for (nth, row) in rows.into_iter().enumerate() {
             match (order.fleets.get(nth), &order.database) {
@@ -206,7 +206,8 @@ impl Painter<'_> {
         let disks = (database.disk_utilisation(), ["of the disks full", "full"]);
         let mut meters = vec![disks, (database.utilisation_after_loss(), [busy, "busy at most"])];
         meters.retain(|(share, _)| *share > 0.0);
-        let lowest = (METER_ROW * sketch.em * meters.len() as f32).max(LOWEST_SHARDS * sketch.em);
+        let lowest =
+            (METER_ROW * sketch.em * meters.len() as f32).max(MIN_SHARDS_HEIGHT * sketch.em);
         let [body, demands] = body
             .rows(0.0, [Track::rest().at_least(lowest.min(body.h)), sketch.lines(1).optional()]);
         let room = draw_meters(sketch, body, &meters, order.plan.target, DATA);
@@ -369,7 +370,7 @@ fn draw_shards(sketch: &mut Sketch, area: Area, database: &Database) {
 
     let aspect = DATABASE_ASPECT * servers as f32;
     let grid = area.packed(shown as usize, aspect, 0.0);
-    let cell = grid.cell(0).flattened_to(HIGHEST_SHARD * sketch.em).fitted(aspect);
+    let cell = grid.cell(0).flattened_to(MAX_SHARD_HEIGHT * sketch.em).fitted(aspect);
     let used =
         Area { w: cell.w * grid.columns as f32, ..area.flattened_to(cell.h * grid.rows as f32) };
 

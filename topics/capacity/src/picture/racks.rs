@@ -23,10 +23,10 @@ const FEW_SERVERS: usize = 24;
 const SLOT_ASPECT: f32 = 4.6;
 /// How many times wider or higher a rack may become to fill its room.
 const MOST_STRETCH: f32 = 1.8;
-const WIDEST_RACK: Em = Em(11.0);
-const LOWEST_RACK: Em = Em(3.2);
+const MAX_RACK_WIDTH: Em = Em(11.0);
+const MIN_RACK_HEIGHT: Em = Em(3.2);
 /// From this height on, each limit has a bar under the racks.
-const LOWEST_WITH_BARS: Em = Em(12.0);
+const MIN_HEIGHT_WITH_BARS: Em = Em(12.0);
 const BARS_HEIGHT: Em = Em(3.6);
 const IDLE_ALPHA: u8 = 95;
 /// Each power of ten in a slot's worth adds this many rows behind the racks.
@@ -69,7 +69,7 @@ impl Painter<'_> {
         // the key.
         let needs = Bottleneck::of(self.eval, line)
             .map_or(Vec::new(), |bottleneck| vec![bottleneck.next, bottleneck.binding]);
-        let has_bars = !needs.is_empty() && body.h >= LOWEST_WITH_BARS * sketch.em;
+        let has_bars = !needs.is_empty() && body.h >= MIN_HEIGHT_WITH_BARS * sketch.em;
         let in_key = if has_bars { &[] } else { &needs[..] };
         // The earlier servers keep their slots, unless those that remain would not fill one.
         let earlier = self
@@ -78,7 +78,8 @@ impl Painter<'_> {
             .unwrap_or(0.0);
         let per_slot = machines_per_slot(body, servers.max(earlier));
         let has_key = per_slot > 1.0
-            || (groups.len() + in_key.len() > 1 && body.h > LOWEST_RACK * sketch.em + sketch.em);
+            || (groups.len() + in_key.len() > 1
+                && body.h > MIN_RACK_HEIGHT * sketch.em + sketch.em);
         let bars = Track::fixed(BARS_HEIGHT * sketch.em).only_if(has_bars);
         let [room, key, bars] =
             body.rows(sketch.space.tiny, [Track::rest(), sketch.lines(1).only_if(has_key), bars]);
@@ -219,7 +220,7 @@ pub fn draw_racks(
     let racks = count.div_ceil(slots);
     let aspect = SLOT_ASPECT / slots as f32;
     let grid = room.packed(racks, aspect, 0.0);
-    let cell = grid.cell(0).narrowed_to(WIDEST_RACK * sketch.em);
+    let cell = grid.cell(0).narrowed_to(MAX_RACK_WIDTH * sketch.em);
     let cell = cell
         .narrowed_to(cell.h * aspect * MOST_STRETCH)
         .flattened_to(cell.w / aspect * MOST_STRETCH);

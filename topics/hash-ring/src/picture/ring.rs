@@ -17,7 +17,7 @@ use std::f32::consts::TAU;
 /// The room for a name left and right of the ring.
 const NAME_WIDTH: Em = Em(4.4);
 /// The ring shrinks for custom names up to this width. Longer ones are shortened.
-const WIDEST_CUSTOM_NAME: Em = Em(6.0);
+const MAX_CUSTOM_NAME_WIDTH: Em = Em(6.0);
 // The side of an icon and the radius of a key's disc, as shares of the ring's radius, unless the
 // ring is crowded.
 const ICON_SHARE: f32 = 0.19;
@@ -259,7 +259,7 @@ fn name_width(sketch: &Sketch, world: &World) -> f32 {
     let mut width = NAME_WIDTH * sketch.em;
     if let Some(names) = world.short_names() {
         for index in 0..world.setup.initial_servers {
-            let name = sketch.name_within(&names, index, WIDEST_CUSTOM_NAME * sketch.em);
+            let name = sketch.name_within(&names, index, MAX_CUSTOM_NAME_WIDTH * sketch.em);
             width = width.max(sketch.width_of(&name) + sketch.space.small);
         }
     }

@@ -18,7 +18,7 @@ use sketch::{Area, Em, Place, Size, Sketch, Style, Text, Track};
 const ICON_SIZE: Em = Em(2.4);
 const METER_HEIGHT: Em = Em(0.45);
 /// The narrowest row that has room for an icon.
-const NARROWEST_WITH_ICON: Em = Em(10.5);
+const MIN_WIDTH_WITH_ICON: Em = Em(10.5);
 
 /// The scale that all meters share.
 #[derive(Clone, Copy)]
@@ -149,7 +149,7 @@ impl Picture<'_> {
         };
         let whole = room.flattened_to(text_height + meter_height);
 
-        let has_icon = room.w >= NARROWEST_WITH_ICON * sketch.em
+        let has_icon = room.w >= MIN_WIDTH_WITH_ICON * sketch.em
             && (self.layout.ring.is_some() || sketch.size != Size::Phone);
         let icon = Track::fixed(whole.h.min(ICON_SIZE * sketch.em)).only_if(has_icon);
         let [icon, rest] = whole.columns(sketch.space.medium, [icon, Track::rest()]);

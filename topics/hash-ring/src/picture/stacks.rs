@@ -15,7 +15,7 @@ use sim::Micros;
 use sketch::sizes::{CARD_CORNER, LINE_HEIGHT};
 use sketch::{Area, Em, Place, Sketch, Style, Text, Track};
 
-const WIDEST_COLUMN: Em = Em(11.0);
+const MAX_COLUMN_WIDTH: Em = Em(11.0);
 const LARGEST_PRODUCT: Em = Em(4.6);
 const SMALLEST_PRODUCT: Em = Em(1.15);
 /// The share of all keys for which a stack beside a ring has room.
@@ -59,7 +59,7 @@ impl Stacks {
         let em = sketch.em;
         let is_in_card = world.settings().uses_ring();
         let room = if is_in_card { split_card(sketch, room).body } else { room };
-        let room = room.narrowed_to(WIDEST_COLUMN * em * column_count as f32);
+        let room = room.narrowed_to(MAX_COLUMN_WIDTH * em * column_count as f32);
 
         let icon_height = (0.82 * room.w / column_count as f32 / ICON_ASPECT).min(0.17 * room.h);
         let labels = if is_in_card {

@@ -23,8 +23,8 @@ use sketch::{Area, Em, Look, Place, Sketch, Style, Text, Track};
 const DEALING: Micros = 1_100 * MS;
 /// The time for which each card flies.
 const FLIGHT: Micros = 500 * MS;
-const HIGHEST_TOPIC: Em = Em(7.5);
-const HIGHEST_ARROWS: Em = Em(7.0);
+const MAX_TOPIC_HEIGHT: Em = Em(7.5);
+const MAX_ARROWS_HEIGHT: Em = Em(7.0);
 
 /// A cell of the table, in which cards lie: a consumer's column and a row.
 #[derive(Clone, Copy, PartialEq)]
@@ -59,7 +59,7 @@ impl Picture<'_> {
         let topics = &self.world.cluster().topics;
         let line = LINE_HEIGHT * sketch.em;
         let all_topics = Track::share(1.5 * topics.len() as f32)
-            .at_most(HIGHEST_TOPIC * sketch.em * topics.len() as f32);
+            .at_most(MAX_TOPIC_HEIGHT * sketch.em * topics.len() as f32);
         let [members, body, note] = sketch
             .stage()
             .rows(sketch.space.medium, [members_track(sketch), all_topics, sketch.note_row(2)]);
@@ -111,7 +111,7 @@ impl Picture<'_> {
     /// A card keeps the colour of its old consumer, so those that have moved stand out.
     fn draw_before_and_after(&self, sketch: &mut Sketch) {
         let hand = || Track::rest().at_most(HIGHEST_HAND * sketch.em);
-        let arrows = Track::rest().at_most(HIGHEST_ARROWS * sketch.em);
+        let arrows = Track::rest().at_most(MAX_ARROWS_HEIGHT * sketch.em);
         let [members, upper, _, lower, note] = sketch.stage().rows(
             sketch.space.medium,
             [members_track(sketch), hand(), arrows, hand(), sketch.note_row(2)],

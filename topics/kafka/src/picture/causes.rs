@@ -21,7 +21,7 @@ use sketch::{Area, Em, Look, Place, Sketch, Style, Text, TimeScale, Track};
 use std::ops::Range;
 
 const NAMES_WIDTH: Em = Em(6.8);
-const HIGHEST_LANE: Em = Em(3.0);
+const MAX_LANE_HEIGHT: Em = Em(3.0);
 const MOST_CONSUMERS: usize = 6;
 /// The partitions share the height of at most this many lanes.
 const MOST_PARTITION_LANES: usize = 4;
@@ -37,7 +37,7 @@ impl Picture<'_> {
         let lanes = actors + 1 + self.rows.len().min(MOST_PARTITION_LANES);
         let tracks = [
             sketch.lines(1),
-            Track::rest().at_most(HIGHEST_LANE * sketch.em * lanes as f32),
+            Track::rest().at_most(MAX_LANE_HEIGHT * sketch.em * lanes as f32),
             sketch.lines(1),
             sketch.note_row(2),
         ];

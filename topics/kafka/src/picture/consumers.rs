@@ -20,7 +20,7 @@ const LARGEST_GEAR: Em = Em(5.2);
 /// From this height of a seat on, the name is below the gear. Otherwise it is on its left.
 const TALL_SEAT: Em = Em(3.4);
 /// Below this height of a seat, consumers are packed into several columns, without names and wires.
-const LOWEST_SEAT: Em = Em(1.15);
+const MIN_SEAT_HEIGHT: Em = Em(1.15);
 /// The share of a low seat's width that its name gets.
 const NAME_SHARE: f32 = 0.54;
 /// About the height of the heading above the seats and the button below them.
@@ -129,7 +129,7 @@ impl Picture<'_> {
         let crowd = area.packed(count, 1.0, 0.0);
         let seat = |index| {
             let row = area.row(index, count);
-            let (gear, caption) = if height < LOWEST_SEAT * sketch.em {
+            let (gear, caption) = if height < MIN_SEAT_HEIGHT * sketch.em {
                 (crowd.cell(index), None)
             } else if height < TALL_SEAT * sketch.em {
                 let (caption, gear) = row.split_left(NAME_SHARE * row.w);

@@ -15,7 +15,7 @@ use sketch::{Area, Em, Key, Path, Place, Point, Size, Sketch, Style, Text, Track
 
 const CURVE_HEIGHT: Em = Em(4.0);
 /// A lower curve is left out.
-const LOWEST_CURVE: Em = Em(0.8);
+const MIN_CURVE_HEIGHT: Em = Em(0.8);
 /// The share of a panel's width that shows the partitions.
 const TILES_SHARE: f32 = 0.3;
 /// A curve has at most this many points, each the highest of its samples.
@@ -50,7 +50,7 @@ pub fn draw_comparison(sketch: &mut Sketch, world: &World, at: Micros, view: &Vi
     for (index, ((variant, _), picture)) in runs.iter().zip(&pictures).enumerate() {
         let (results, body) = panels.cell(index).split_top(LINE_HEIGHT * sketch.em * lines as f32);
         picture.draw_lag_results(sketch, results, variant.name, variant.meaning);
-        if body.h < LOWEST_CURVE * sketch.em {
+        if body.h < MIN_CURVE_HEIGHT * sketch.em {
             continue;
         }
         let (tiles, curve) = body.split_left(TILES_SHARE * body.w);

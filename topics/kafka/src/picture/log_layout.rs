@@ -13,10 +13,10 @@ use sketch::sizes::{LINE_HEIGHT, MEDIUM, THICK};
 use sketch::{Area, Em, Point, Size, Sketch};
 
 /// Below this height of a row, partitions are drawn as tiles.
-const LOWEST_ROW: Em = Em(1.15);
+const MIN_ROW_HEIGHT: Em = Em(1.15);
 /// From this height on, a row has a line for labels above its cells.
 const ROOMY_ROW: Em = Em(3.1);
-const HIGHEST_CELL: Em = Em(5.0);
+const MAX_CELL_HEIGHT: Em = Em(5.0);
 /// A cell's width, as a share of its height.
 const CELL_ASPECT: f32 = 0.78;
 /// How many cells a log has room for at least.
@@ -110,7 +110,7 @@ impl<'a> Picture<'a> {
     /// One log for each partition, or none if they do not fit, or have no single records to show.
     pub(super) fn logs(&self, sketch: &Sketch, area: Area) -> Vec<Log<'a>> {
         let row_height = area.h / self.rows.len().max(1) as f32;
-        if row_height < LOWEST_ROW * sketch.em || self.world.entry_size().is_some() {
+        if row_height < MIN_ROW_HEIGHT * sketch.em || self.world.entry_size().is_some() {
             return Vec::new();
         }
 
@@ -198,7 +198,7 @@ impl<'a> Picture<'a> {
             FEWEST_CELLS
         };
         let widest_cell = log_width / fewest_cells;
-        (0.7 * available_height).min(HIGHEST_CELL * sketch.em).min(widest_cell / CELL_ASPECT)
+        (0.7 * available_height).min(MAX_CELL_HEIGHT * sketch.em).min(widest_cell / CELL_ASPECT)
     }
 
     /// The length of the longest log if logs are shown from their beginning, and otherwise 0.

@@ -63,9 +63,9 @@ const MAX_NAMES_SHARE: f32 = 0.22;
 const MAX_BROKERS_SHARE: f32 = 0.4;
 const HEADING_HEIGHT: Em = Em(1.6);
 /// The least height of the mechanism, which is all that is above the note.
-const LOWEST_MECHANISM: Em = Em(11.0);
+const MIN_MECHANISM_HEIGHT: Em = Em(11.0);
 /// The most height that the mechanism takes for each log or consumer.
-const HIGHEST_ROW: Em = Em(11.0);
+const MAX_ROW_HEIGHT: Em = Em(11.0);
 /// From this moment on, an empty partition says that no key goes there. Before it, all are still
 /// empty.
 const KEYLESS_FROM: Micros = SECOND;
@@ -233,8 +233,8 @@ impl<'a> Picture<'a> {
             sketch.space.medium,
             [
                 Track::rest()
-                    .at_least(LOWEST_MECHANISM * sketch.em)
-                    .at_most(HIGHEST_ROW * sketch.em * rows as f32),
+                    .at_least(MIN_MECHANISM_HEIGHT * sketch.em)
+                    .at_most(MAX_ROW_HEIGHT * sketch.em * rows as f32),
                 sketch.note_row(2),
                 self.lag_panel_track(sketch).optional().only_if(is_large),
                 self.strip_track(sketch).optional().only_if(self.shows(Extra::Readers)),

@@ -22,8 +22,8 @@ use sim::Micros;
 use sketch::sizes::{LINE_HEIGHT, MEDIUM, PILL_HEIGHT, THIN};
 use sketch::{Area, Em, Look, Place, Size, Sketch, Style, Text, Track, WIRE};
 
-const LOWEST_WIRE: Em = Em(4.6);
-const HIGHEST_WIRE: Em = Em(9.0);
+const MIN_WIRE_HEIGHT: Em = Em(4.6);
+const MAX_WIRE_HEIGHT: Em = Em(9.0);
 const LARGEST_RING: Em = Em(1.2);
 
 /// A consumer, and what the coordinator knows about it.
@@ -63,8 +63,8 @@ impl Picture<'_> {
                 Track::fixed(LINE_HEIGHT * sketch.em + sketch.space.small),
                 hand(),
                 Track::share(1.6)
-                    .at_least(LOWEST_WIRE * sketch.em)
-                    .at_most(HIGHEST_WIRE * sketch.em),
+                    .at_least(MIN_WIRE_HEIGHT * sketch.em)
+                    .at_most(MAX_WIRE_HEIGHT * sketch.em),
                 hand(),
                 members_track(sketch),
                 Track::fixed(sketch.space.medium),

@@ -22,7 +22,7 @@ const NARROWEST_STRIPE_PX: f32 = 3.0;
 const MOST_EXAMINED: usize = 8;
 /// Longer offsets would leave room for too few cells.
 const HIGHEST_WRITTEN_OFFSET: u64 = 9_999;
-const LOWEST_WRITTEN_CELL: Em = Em(1.1);
+const MIN_WRITTEN_CELL_HEIGHT: Em = Em(1.1);
 pub const PROCESSED_ALPHA: u8 = 85;
 
 impl Picture<'_> {
@@ -45,7 +45,7 @@ impl Picture<'_> {
 
     /// The width of a cell that holds any offset of these logs. `None` if they are not written.
     pub(super) fn offset_width(&self, sketch: &Sketch, cell_height: f32) -> Option<f32> {
-        if !self.shows_offsets() || cell_height < LOWEST_WRITTEN_CELL * sketch.em {
+        if !self.shows_offsets() || cell_height < MIN_WRITTEN_CELL_HEIGHT * sketch.em {
             return None;
         }
         let highest = self.rows.iter().map(|(_, partition)| partition.end()).max()?;

@@ -21,7 +21,7 @@ const CONSUMERS_WIDTH: Em = Em(5.2);
 /// The room above the lanes for the marks of rebalances.
 const MARKS_HEIGHT: Em = Em(0.7);
 /// Where the lanes of a deploy would be lower, only its results and its advice are drawn.
-const LOWEST_LANES: Em = Em(1.6);
+const MIN_LANES_HEIGHT: Em = Em(1.6);
 
 pub fn draw(sketch: &mut Sketch, world: &World, at: Micros, view: &View) {
     let follows_newcomer = view.parts.has(Extra::NewcomerNote);
@@ -42,7 +42,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, at: Micros, view: &View) {
     let panels = panels.grid(1, runs.len(), gap);
 
     let lanes_height = panels.cell(0).h - title_height - advice_height - MARKS_HEIGHT * sketch.em;
-    if shows_deploys && lanes_height < LOWEST_LANES * sketch.em {
+    if shows_deploys && lanes_height < MIN_LANES_HEIGHT * sketch.em {
         return draw_without_lanes(sketch, world, at, &view, note);
     }
     if let Some(note) = note {

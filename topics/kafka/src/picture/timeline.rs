@@ -24,7 +24,7 @@ const STRIP_LANE_HEIGHT: Length = Length { wide: Em(0.75), phone: Em(0.4) };
 const STRIP_LANES: usize = 6;
 /// Under the play bar, this many lanes get room for their labels before the time axis gets any.
 const FULL_LANES: usize = 4;
-const HIGHEST_LANE: Em = Em(3.4);
+const MAX_LANE_HEIGHT: Em = Em(3.4);
 const NAMES_WIDTH: Em = Em(6.8);
 const MOST_CONSUMER_LANES: usize = 8;
 /// This many of the latest rebalances are labelled with their causes.
@@ -244,7 +244,7 @@ impl Picture<'_> {
         };
         let (names, rest) =
             sketch.stage().split_left((NAMES_WIDTH * sketch.em).min(sketch.stage().w / 4.0));
-        let lanes = Track::rest().at_most(HIGHEST_LANE * sketch.em * self.rows.len() as f32);
+        let lanes = Track::rest().at_most(MAX_LANE_HEIGHT * sketch.em * self.rows.len() as f32);
         let [title, phases, _, plot, _] = rest.rows(
             sketch.space.tiny,
             [sketch.lines(1), sketch.lines(consumers), sketch.lines(1), lanes, sketch.lines(1)],

@@ -10,9 +10,9 @@ use explainer::Assignment;
 use sketch::sizes::{CELL_CORNER, LINE_HEIGHT};
 use sketch::{Area, Em, Look, Place, Point, Size, Sketch, Style, Text, Track};
 
-const HIGHEST_ROW: Em = Em(2.8);
-const LOWEST_NODES: Em = Em(2.0);
-const HIGHEST_NODES: Em = Em(4.0);
+const MAX_ROW_HEIGHT: Em = Em(2.8);
+const MIN_NODES_HEIGHT: Em = Em(2.0);
+const MAX_NODES_HEIGHT: Em = Em(4.0);
 /// Where the cells leave less room than this, the rows have no bars.
 const SHORTEST_BAR: Em = Em(2.0);
 
@@ -25,13 +25,15 @@ fn bands(sketch: &Sketch, settings: &Settings, report: &Report) -> [Area; 5] {
     let stage = sketch.stage();
     let em = sketch.em;
     let text = |text: Text| Track::fixed(sketch.height_of(&text, stage.w) + 1.0);
-    let nodes = Track::share(2.0).at_least(LOWEST_NODES * em).at_most(HIGHEST_NODES * em);
+    let nodes = Track::share(2.0).at_least(MIN_NODES_HEIGHT * em).at_most(MAX_NODES_HEIGHT * em);
     let rows = (report.rows.len() + 1) as f32;
     let tracks = [
         text(Text::note(&report.answer)).only_if(sketch.has_note_room()),
         text(small_print(&report.assumptions)).optional(),
         nodes.only_if(settings.report == ReportKind::NodeLoss).optional(),
-        Track::share(rows).at_least(rows * (LINE_HEIGHT * em)).at_most(rows * (HIGHEST_ROW * em)),
+        Track::share(rows)
+            .at_least(rows * (LINE_HEIGHT * em))
+            .at_most(rows * (MAX_ROW_HEIGHT * em)),
         text(small_print(&report.remark)).optional(),
     ];
     stage.rows(sketch.space.medium, tracks)

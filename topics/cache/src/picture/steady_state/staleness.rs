@@ -15,8 +15,8 @@ use sim::{Micros, SECOND};
 use sketch::sizes::{ICON, LINE_HEIGHT};
 use sketch::{Area, Em, Key, Place, Size, Sketch, Style, Text, Track, faded};
 
-const HIGHEST_ROW: Em = Em(2.3);
-const HIGHEST_LONE_ROW: Em = Em(4.4);
+const MAX_ROW_HEIGHT: Em = Em(2.3);
+const MAX_LONE_ROW_HEIGHT: Em = Em(4.4);
 const NAME_WIDTH: Em = Em(17.0);
 const NARROW_NAME_WIDTH: Em = Em(5.6);
 const NUMBER_WIDTH: Em = Em(4.8);
@@ -62,7 +62,7 @@ fn assumptions(state: &Staleness) -> Text {
 fn bands(sketch: &Sketch, state: &Staleness, detail: Detail) -> [Area; 5] {
     let stage = sketch.stage();
     let is_report = detail == Detail::Report;
-    let highest_row = if is_report { HIGHEST_ROW } else { HIGHEST_LONE_ROW };
+    let highest_row = if is_report { MAX_ROW_HEIGHT } else { MAX_LONE_ROW_HEIGHT };
     let text = |text: Text| Track::fixed(sketch.height_of(&text, stage.w) + 1.0);
     let table = |rows: usize| {
         let rows = (rows + 1) as f32;

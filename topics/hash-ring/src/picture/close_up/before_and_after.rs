@@ -9,7 +9,7 @@ use explainer::words::{count, number, percent};
 use sketch::sizes::{HAIRLINE, LINE_HEIGHT};
 use sketch::{Area, Em, Place, Size, Sketch, Style, Text, Track, faded};
 
-const WIDEST_COLUMN: Em = Em(3.0);
+const MAX_COLUMN_WIDTH: Em = Em(3.0);
 /// A bar's width, as a share of its column.
 const BAR_SHARE: f32 = 0.8;
 /// With more servers, their bars are too thin to point at.
@@ -113,7 +113,7 @@ impl Picture<'_> {
         after: Area,
     ) {
         let servers = self.world.servers.len();
-        let width = WIDEST_COLUMN * sketch.em * servers as f32;
+        let width = MAX_COLUMN_WIDTH * sketch.em * servers as f32;
         let column = |area: Area, id: u16| area.left_part(width).column(id.into(), servers);
 
         let ids = 0..servers as u16;

@@ -21,10 +21,10 @@ use sketch::{Area, Em, Look, Path, Place, Point, Size, Sketch, Style, Text, Trac
 pub const HOT: Token = Token::Red;
 const STREAM_ALPHA: u8 = 50;
 const CARD_WIDTH: Em = Em(10.5);
-const WIDEST_NAME: Em = Em(8.0);
+const MAX_NAME_WIDTH: Em = Em(8.0);
 /// The room left of the ellipse, for the crowd and the name of the limit.
 const LEFT_MARGIN: Em = Em(5.6);
-const NARROWEST_TOWER: Em = Em(2.5);
+const MIN_TOWER_WIDTH: Em = Em(2.5);
 /// A tower's height is at most this share of the picture's.
 const TOWER_SHARE: f32 = 0.25;
 /// A tower's width, divided by its height.
@@ -110,7 +110,7 @@ impl Circuit {
     fn new(sketch: &Sketch, room: Area, servers: usize) -> Circuit {
         let places = servers as f32 + 1.0;
         let tower_height = room.h * TOWER_SHARE.min(1.7 / places);
-        let tower_width = (TOWER_ASPECT * tower_height).max(NARROWEST_TOWER * sketch.em);
+        let tower_width = (TOWER_ASPECT * tower_height).max(MIN_TOWER_WIDTH * sketch.em);
 
         // Half a tower and its name stick out above and below.
         let overhang = tower_height / 2.0 + LINE_HEIGHT * sketch.em + sketch.space.small;
@@ -270,7 +270,7 @@ impl Picture<'_> {
         self.add_server_hit_area(sketch, tower, id);
         sketch.rect(tower.grown(THIN), THICK, Style::filled(Token::Card));
         sketch.server(icon, self.icon_look(id));
-        let name = self.name_text(sketch, id, WIDEST_NAME * sketch.em).on_patch();
+        let name = self.name_text(sketch, id, MAX_NAME_WIDTH * sketch.em).on_patch();
         let is_in_upper_half = tower.middle().y < circuit.ellipse.middle().y;
         sketch
             .label(name, if is_in_upper_half { Place::above(tower) } else { Place::below(tower) });

@@ -12,7 +12,7 @@ use explainer::words::{capitalised, number};
 use sketch::sizes::{CELL_CORNER, MEDIUM, THICK};
 use sketch::{Area, Em, Look, Path, Place, Point, Sketch, Style, Text, Track};
 
-const HIGHEST_PICTURE: Em = Em(26.0);
+const MAX_PICTURE_HEIGHT: Em = Em(26.0);
 /// The height of a server's icon, as a share of the room's height.
 const ICON_SHARE: f32 = 0.19;
 
@@ -30,7 +30,7 @@ struct Grid {
 
 impl Grid {
     fn new(sketch: &Sketch, room: Area, servers: usize) -> Grid {
-        let room = room.flattened_to(HIGHEST_PICTURE * sketch.em);
+        let room = room.flattened_to(MAX_PICTURE_HEIGHT * sketch.em);
         let icon_track = Track::fixed(ICON_SHARE * room.h);
         let tracks = [Track::rest(), sketch.lines(1), icon_track, sketch.lines(1)];
         let [air, numbers, icons, names] = room.rows(sketch.space.small, tracks);

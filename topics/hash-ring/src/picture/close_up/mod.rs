@@ -30,7 +30,7 @@ const MOST_SERVERS: usize = 8;
 const ROW_HEAD: Em = Em(7.5);
 const PHONE_ROW_HEAD: Em = Em(4.2);
 const ROW_ICON: Em = Em(2.3);
-const HIGHEST_ROW: Em = Em(5.5);
+const MAX_ROW_HEIGHT: Em = Em(5.5);
 /// Where servers are columns: the width of an icon or a bar, as a share of its column.
 const COLUMN_SHARE: f32 = 0.66;
 /// Where servers are columns: the radius of the key, as a share of the room's height.
@@ -117,7 +117,7 @@ fn draw_heading(sketch: &mut Sketch, bold_line: &str, second_line: &str) -> Area
 /// Divides the room for some rows into their heads on the left, and their bodies.
 fn split_rows(sketch: &Sketch, room: Area, rows: usize) -> (Area, Area) {
     let head = if sketch.size == Size::Phone { PHONE_ROW_HEAD } else { ROW_HEAD };
-    room.flattened_to(HIGHEST_ROW * sketch.em * rows as f32).split_left(head * sketch.em)
+    room.flattened_to(MAX_ROW_HEIGHT * sketch.em * rows as f32).split_left(head * sketch.em)
 }
 
 impl Picture<'_> {

@@ -23,7 +23,7 @@ const BAR_ROW: Em = Em(2.6);
 const RACKED_CELL_LINES: usize = 12;
 /// The lowest card with stacks. If two do not fit above each other, they are side by side where
 /// there is room.
-const LOWEST_CARD: Em = Em(14.0);
+const MIN_CARD_HEIGHT: Em = Em(14.0);
 const COMPARISON_HEIGHT: Em = Em(4.8);
 
 impl Layout {
@@ -73,7 +73,7 @@ impl Layout {
         let rest = Track::rest();
         let has_two_cards = shows(view, Extra::ModN);
 
-        let is_low_and_wide = room.h / 2.0 < LOWEST_CARD * sketch.em && room.w > 2.0 * room.h;
+        let is_low_and_wide = room.h / 2.0 < MIN_CARD_HEIGHT * sketch.em && room.w > 2.0 * room.h;
         if has_two_cards && is_low_and_wide {
             let card = Track::fixed((room.w - room.h) * 0.4);
             let [ring, first_card, second_card] = room.columns(gap, [rest, card, card]);

@@ -37,9 +37,9 @@ const RACK_NAME_WIDTH: Em = Em(3.6);
 const RACK_PADDING: Em = Em(0.45);
 const LARGEST_CELL: Em = Em(4.0);
 /// In a narrower picture, one card of stacks would leave the ring too little room.
-const NARROWEST_WITH_CARD: Em = Em(46.0);
+const MIN_WIDTH_WITH_CARD: Em = Em(46.0);
 /// The summary of all changes is left out if the rest of the picture would be lower than this.
-const LOWEST_ABOVE_SUMMARY: Em = Em(15.0);
+const MIN_HEIGHT_ABOVE_SUMMARY: Em = Em(15.0);
 const TABLE_HEIGHT: Em = Em(1.3);
 
 /// How the servers are shown, apart from their points on a ring.
@@ -170,7 +170,7 @@ impl Layout {
         // Rows need a line each, and there may be a note of two lines above them.
         let rows = if self.form == ServerForm::Rows { self.shown_servers.len() } else { 0 };
         let list_height = LINE_HEIGHT * sketch.em * (rows + 2) as f32;
-        let rest = Track::rest().at_least(list_height.max(LOWEST_ABOVE_SUMMARY * sketch.em));
+        let rest = Track::rest().at_least(list_height.max(MIN_HEIGHT_ABOVE_SUMMARY * sketch.em));
         let [room, card] = stage.rows(sketch.space.small, [rest, card]);
         if !card.is_empty() {
             self.summary = Some((card, text));
@@ -260,7 +260,7 @@ fn choose_form(world: &World, view: &View, shown_servers: usize) -> ServerForm {
     let needs_list =
         shows(view, Extra::Counts) || shows(view, Extra::ModN) || shows(view, Extra::Average);
     let is_narrow = Size::of(view) == Size::Phone
-        || (view.width < NARROWEST_WITH_CARD * view.text && !shows(view, Extra::ModN));
+        || (view.width < MIN_WIDTH_WITH_CARD * view.text && !shows(view, Extra::ModN));
     if has_few_servers && !needs_list {
         ServerForm::OnlyOnRing
     } else if !fits_stacks {

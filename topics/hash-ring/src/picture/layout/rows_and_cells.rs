@@ -14,16 +14,16 @@ use sim::order;
 use sketch::{Area, Em, Size, Sketch, Track};
 
 /// A list beside piles has room for a name and its remainder.
-const NARROWEST_BESIDE_PILES: Em = Em(11.5);
+const MIN_WIDTH_BESIDE_PILES: Em = Em(11.5);
 /// A row of one line needs this much more for what its server has given and got.
 const DIFFERENCES_WIDTH: Em = Em(3.5);
 /// The share of the width for a list that says only how many keys stayed.
 const BRIEF_LIST_SHARE: f32 = 0.22;
-const HIGHEST_ROW: Em = Em(4.6);
+const MAX_ROW_HEIGHT: Em = Em(4.6);
 /// The room for a rack's number, if its name does not fit.
 const RACK_NUMBER_WIDTH: Em = Em(1.2);
 /// Racks of cells that would be lower than this are side by side.
-const LOWEST_RACK: Em = Em(1.7);
+const MIN_RACK_HEIGHT: Em = Em(1.7);
 /// The largest square for one dot in a pile.
 const LARGEST_DOT_CELL: Em = Em(1.45);
 const LARGEST_CELL_WITHOUT_RING: Em = Em(8.0);
@@ -38,7 +38,7 @@ impl Layout {
             _ => places_with_spare(world, self.shown_servers.len()),
         };
         let room = match self.ring {
-            Some(_) => self.server_list.flattened_to(HIGHEST_ROW * sketch.em * row_count as f32),
+            Some(_) => self.server_list.flattened_to(MAX_ROW_HEIGHT * sketch.em * row_count as f32),
             None => self.server_list,
         };
         if world.has_racks() {
@@ -71,7 +71,7 @@ impl Layout {
         } else if shows(view, Extra::Stayed) && row_count < MOST_STACKS - 1 {
             BRIEF_LIST_SHARE * whole
         } else {
-            self.list_width(sketch, world).max(NARROWEST_BESIDE_PILES * sketch.em).min(whole / 2.0)
+            self.list_width(sketch, world).max(MIN_WIDTH_BESIDE_PILES * sketch.em).min(whole / 2.0)
         }
     }
 
@@ -101,7 +101,7 @@ impl Layout {
 
     fn place_cells_in_racks(&mut self, sketch: &Sketch, world: &World, room: Area) {
         let racks = self.servers_by_rack(world);
-        let racks_per_column = ((room.h / (LOWEST_RACK * sketch.em)) as usize).max(1);
+        let racks_per_column = ((room.h / (MIN_RACK_HEIGHT * sketch.em)) as usize).max(1);
         let columns = racks.len().div_ceil(racks_per_column).max(1);
         let grid = room.grid(columns, racks.len().div_ceil(columns), sketch.space.small);
 

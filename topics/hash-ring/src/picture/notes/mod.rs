@@ -21,7 +21,7 @@ use sketch::{Area, Em, Place, Point, Size, Sketch, Text, Track};
 /// In a ring with this radius, a headline's number has the size of ordinary text. It grows with the
 /// ring.
 const PLAIN_NUMBER_RADIUS: Em = Em(4.6);
-const NARROWEST_NOTE: Em = Em(8.7);
+const MIN_NOTE_WIDTH: Em = Em(8.7);
 // The text about streamed bytes needs more lines. These are its width and height, as multiples of
 // the room for its number.
 const STREAM_TEXT_WIDTH: f32 = 0.9;
@@ -126,7 +126,7 @@ impl Picture<'_> {
 
     fn room_in_ring(&self, sketch: &Sketch, ring: &Ring) -> Area {
         let room = if ring.has_discs() {
-            let width = (0.9 * ring.radius).max(NARROWEST_NOTE * sketch.em);
+            let width = (0.9 * ring.radius).max(MIN_NOTE_WIDTH * sketch.em);
             Area::around(ring.centre, width, ring.radius)
         } else {
             // The room inside the belt of dots.

@@ -21,8 +21,8 @@ use sketch::{Area, Em, Path, Place, Point, Size, Sketch, Style, Text, Track, tin
 use std::ops::Range;
 
 const FEWEST_CELLS: u64 = 8;
-const HIGHEST_LOG: Em = Em(6.0);
-const HIGHEST_LANE: Em = Em(8.5);
+const MAX_LOG_HEIGHT: Em = Em(6.0);
+const MAX_LANE_HEIGHT: Em = Em(8.5);
 
 /// How the partition passed from its first reader to the second.
 struct Handover {
@@ -93,10 +93,10 @@ impl Picture<'_> {
         id: PartitionId,
         partition: PartitionView,
     ) {
-        let lane = Track::share(1.5).at_most(HIGHEST_LANE * sketch.em);
+        let lane = Track::share(1.5).at_most(MAX_LANE_HEIGHT * sketch.em);
         let line = sketch.lines(1);
         let heading = sketch.lines(2).only_if(sketch.size != Size::Phone);
-        let log = Track::rest().at_most(HIGHEST_LOG * sketch.em);
+        let log = Track::rest().at_most(MAX_LOG_HEIGHT * sketch.em);
         let [heading, flag, bracket, log, upper, lower, verdict, note] = sketch.stage().rows(
             sketch.space.small,
             [heading, line, line, log, lane, lane, line, sketch.note_row(2)],

@@ -28,7 +28,7 @@ const PRODUCER_WIDTH: Length = Length { wide: Em(6.0), phone: Em(3.9) };
 const STRIP_HEIGHT: Length = Length { wide: Em(6.0), phone: Em(4.0) };
 const NUMBER_RADIUS: Length = Length { wide: Em(0.85), phone: Em(0.65) };
 const STRIP_NAMES_WIDTH: Em = Em(6.4);
-const WIDEST_STRIP: Em = Em(30.0);
+const MAX_STRIP_WIDTH: Em = Em(30.0);
 
 /// Where the key's hash leads, with a certain number of partitions.
 #[derive(Clone, Copy)]
@@ -301,7 +301,7 @@ fn draw_sequence(
     first_after_pause: Option<usize>,
 ) {
     let radius = NUMBER_RADIUS.px(sketch);
-    let area = area.narrowed_to(WIDEST_STRIP * sketch.em).padded(0.0, radius);
+    let area = area.narrowed_to(MAX_STRIP_WIDTH * sketch.em).padded(0.0, radius);
     let (names, lines) = area.split_left(STRIP_NAMES_WIDTH * sketch.em);
     for (name, y_share) in [("Sent", 0.0), ("Processed", 1.0)] {
         sketch.label(Text::name(name).small(), Place::starting_at(names.point(0.0, y_share)));

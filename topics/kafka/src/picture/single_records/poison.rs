@@ -18,7 +18,7 @@ use sketch::{Area, Em, Path, Place, Sketch, Style, Text, Track};
 const FEWEST_CELLS: u64 = 9;
 /// The room between the retry topic and the dead letters, in cells.
 const ARROW_CELLS: u64 = 2;
-const HIGHEST_ROW: Em = Em(6.5);
+const MAX_ROW_HEIGHT: Em = Em(6.5);
 
 type Row<'a> = (PartitionId, PartitionView<'a>);
 
@@ -44,7 +44,7 @@ impl Picture<'_> {
     ) {
         let retry_and_dead = self.rows.get(1).copied().zip(self.rows.last().copied());
         let has_topics = retry_and_dead.is_some();
-        let row = Track::rest().at_most(HIGHEST_ROW * sketch.em);
+        let row = Track::rest().at_most(MAX_ROW_HEIGHT * sketch.em);
         let line = sketch.lines(1);
         let gap = Track::share(0.4).at_most(sketch.space.huge);
         let [title, attempts, above, log, below, topics, captions, note] = sketch.stage().rows(

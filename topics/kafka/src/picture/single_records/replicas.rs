@@ -27,8 +27,8 @@ use sketch::{Area, Em, Look, Path, Place, Point, Size, Sketch, Style, Text, Trac
 const BROKERS_WIDTH: Length = Length { wide: Em(10.0), phone: Em(4.6) };
 const ARROWS_WIDTH: Length = Length { wide: Em(5.0), phone: Em(1.3) };
 pub const PRODUCER_WIDTH: Length = Length { wide: Em(7.0), phone: Em(4.9) };
-const LOWEST_ROWS: Em = Em(15.0);
-const HIGHEST_ROWS: Em = Em(24.0);
+const MIN_ROWS_HEIGHT: Em = Em(15.0);
+const MAX_ROWS_HEIGHT: Em = Em(24.0);
 const ACK_MODES_HEIGHT: Em = Em(6.2);
 const FEWEST_CELLS: u64 = 8;
 
@@ -57,8 +57,8 @@ impl Picture<'_> {
     ) {
         let is_wide = sketch.size != Size::Phone;
         let pill = Track::fixed(PILL_HEIGHT * sketch.em);
-        let rows = Track::rest().at_most(HIGHEST_ROWS * sketch.em);
-        let rows = if is_wide { rows.at_least(LOWEST_ROWS * sketch.em) } else { rows };
+        let rows = Track::rest().at_most(MAX_ROWS_HEIGHT * sketch.em);
+        let rows = if is_wide { rows.at_least(MIN_ROWS_HEIGHT * sketch.em) } else { rows };
         let compares_ack_modes =
             is_wide && self.world.settings().idempotent && partition.min_isr == 1;
         let ack_modes =

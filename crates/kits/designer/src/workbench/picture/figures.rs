@@ -150,7 +150,7 @@ fn slot(sketch: &mut Sketch, centre: Point, radius: f32, machine: Machine, done:
 pub fn open_racks(sketch: &mut Sketch, area: Area, machines: &[Machine], seconds: f32) -> bool {
     const SMALLEST_SLOT: Em = Em(0.7);
     const LARGEST_SLOT: Em = Em(2.6);
-    const HIGHEST_LOAD_BAR: Em = Em(0.6);
+    const MAX_LOAD_BAR_HEIGHT: Em = Em(0.6);
     const SLOW_PACE: f32 = 0.1;
     let em = sketch.em;
     let space = sketch.space;
@@ -158,7 +158,7 @@ pub fn open_racks(sketch: &mut Sketch, area: Area, machines: &[Machine], seconds
     // A machine's case, and within it the areas of its slots and of its load bar.
     let parts = |index: usize| {
         let unit = with_margin(area.row(index, machines.len()));
-        let load_bar = Track::fixed((0.1 * unit.h).min(HIGHEST_LOAD_BAR * em));
+        let load_bar = Track::fixed((0.1 * unit.h).min(MAX_LOAD_BAR_HEIGHT * em));
         let [grid, load_bar] = unit
             .inset((0.08 * unit.h).min(space.medium))
             .rows(space.tiny, [Track::rest(), load_bar]);

@@ -13,9 +13,9 @@ use sketch::{Area, Em, Path, Point};
 use std::ops::Range;
 
 /// Requests flow downwards if a layer would be narrower than this, unless it would then be lower
-/// than `LOWEST_LAYER`.
-const NARROWEST_LAYER: Em = Em(6.0);
-const LOWEST_LAYER: Em = Em(1.6);
+/// than `MIN_LAYER_HEIGHT`.
+const MIN_LAYER_WIDTH: Em = Em(6.0);
+const MIN_LAYER_HEIGHT: Em = Em(1.6);
 /// The share of its layer that a card takes where there is room, and at most. The rest is for the
 /// streams.
 const USUAL_DEPTH: f32 = 0.7;
@@ -35,7 +35,7 @@ const FLAT_BOARD_WIDTH: Em = Em(11.0);
 const CLEARANCE: Em = Em(0.8);
 /// The limits of a design without cards: its parts, and the room of each.
 const MOST_OPEN_PARTS: usize = 5;
-const LOWEST_OPEN: Em = Em(7.0);
+const MIN_OPEN_PART_HEIGHT: Em = Em(7.0);
 /// The share of its layer that such a part takes.
 const OPEN_DEPTH: f32 = 0.66;
 
@@ -75,7 +75,7 @@ fn ranks(design: &Design) -> Vec<usize> {
 fn flow_and_card(layer: Extent, em: f32) -> (Direction, Extent, f32) {
     let within =
         |pixels: f32, limits: Range<Em>| pixels.max(limits.start * em).min(limits.end * em);
-    if layer.w >= NARROWEST_LAYER * em || layer.h < LOWEST_LAYER * em {
+    if layer.w >= MIN_LAYER_WIDTH * em || layer.h < MIN_LAYER_HEIGHT * em {
         let w = within(USUAL_DEPTH * layer.w, UPRIGHT_WIDTH).min(MOST_DEPTH * layer.w);
         let h = within(UPRIGHT_SHAPE * w, UPRIGHT_HEIGHT);
         (Direction::Right, Extent { w, h }, layer.w - w)
@@ -122,12 +122,12 @@ impl Plan {
         // A small design does without cards, if each of its parts gets enough height.
         let is_small =
             ranks.len() <= MOST_OPEN_PARTS && layers > 2.0 && !cards::has_regions(design);
-        if is_small && !is_board && layer.w >= NARROWEST_LAYER * em {
+        if is_small && !is_board && layer.w >= MIN_LAYER_WIDTH * em {
             let gap = (1.0 - OPEN_DEPTH) * area.w / (layers - 1.0);
             let column = Extent { w: OPEN_DEPTH * layer.w, h: area.h };
             let wider = area.padded(CLEARANCE * em / 2.0 - gap / 2.0, 0.0);
             let layout = Layout::towards(direction, ranks.len(), &wires, wider, column);
-            if layout.places.iter().all(|place| place.h >= LOWEST_OPEN * em) {
+            if layout.places.iter().all(|place| place.h >= MIN_OPEN_PART_HEIGHT * em) {
                 let body = |(part, rank): (_, &usize)| {
                     let (_, below_name) = layout.places[*rank].split_top(open::HEAD * em);
                     let (room, _) = below_name.split_bottom(open::FOOT * em);

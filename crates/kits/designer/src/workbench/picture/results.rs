@@ -14,11 +14,11 @@ const FIGURES_HEIGHT: Em = Em(2.6);
 /// The width of the figures where they stand beside the charts, in two rows.
 const FIGURES_WIDTH: Em = Em(19.0);
 const LEAST_FOR_SIDE_BY_SIDE: Em = Em(48.0);
-const LOWEST_CHART: Em = Em(6.2);
-const HIGHEST_CHART: Em = Em(8.7);
+const MIN_CHART_HEIGHT: Em = Em(6.2);
+const MAX_CHART_HEIGHT: Em = Em(8.7);
 /// The share that the charts take of the room which the parts can spare.
 const CHART_SHARE: f32 = 0.4;
-const NARROWEST_CHART: Em = Em(11.0);
+const MIN_CHART_WIDTH: Em = Em(11.0);
 const VALUE_SCALE: f32 = 1.15;
 /// A chart's axis reaches at least this far: in its own unit, and for the load as a multiple of the
 /// usual one.
@@ -53,10 +53,11 @@ pub fn height(sketch: &Sketch, spare: Area, shown: Shown) -> f32 {
     let figures = if shown.figures { FIGURES_HEIGHT * sketch.em } else { 0.0 };
     let above_charts = if is_wide(sketch, spare) { 0.0 } else { figures };
     let room = spare.h - above_charts;
-    if !shown.chart || room < LOWEST_CHART * sketch.em {
+    if !shown.chart || room < MIN_CHART_HEIGHT * sketch.em {
         return figures;
     }
-    above_charts + (CHART_SHARE * room).max(LOWEST_CHART * sketch.em).min(HIGHEST_CHART * sketch.em)
+    above_charts
+        + (CHART_SHARE * room).max(MIN_CHART_HEIGHT * sketch.em).min(MAX_CHART_HEIGHT * sketch.em)
 }
 
 pub fn draw(sketch: &mut Sketch, area: Area, run: &Run, shown: Shown) {
@@ -128,7 +129,7 @@ fn draw_charts(sketch: &mut Sketch, area: Area, run: &Run) {
             if run.engine().totals().errors > 0 { Metric::Errors } else { Metric::P99 },
         );
     }
-    let chart = Track::rest().at_least(NARROWEST_CHART * sketch.em);
+    let chart = Track::rest().at_least(MIN_CHART_WIDTH * sketch.em);
     let [load, latency, errors] = area.columns(0.0, [chart.optional(), chart, chart]);
     if !load.is_empty() {
         draw_load(sketch, load, run);

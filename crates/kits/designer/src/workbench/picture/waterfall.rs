@@ -11,7 +11,7 @@ use sketch::{Area, Em, Place, Sketch, Style, Text, TimeScale, Track};
 
 const HEAD: Em = Em(1.9);
 const ROW: Em = Em(2.0);
-const LOWEST_ROW: Em = Em(1.0);
+const MIN_ROW_HEIGHT: Em = Em(1.0);
 /// The waterfall keeps room for this many calls, so that the parts stay in place from one request
 /// to the next.
 const LEAST_ROWS: usize = 3;
@@ -33,7 +33,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, run: &Run, trace: &Trace) {
     let em = sketch.em;
     sketch.line(area.top_left(), area.top_right(), Style::line(Token::Line, HAIRLINE));
     let (head, body) = area.split_top(HEAD * em);
-    let spans = &trace.spans[..trace.spans.len().min((body.h / (LOWEST_ROW * em)) as usize)];
+    let spans = &trace.spans[..trace.spans.len().min((body.h / (MIN_ROW_HEIGHT * em)) as usize)];
     draw_head(sketch, head, trace, spans.len());
 
     let name_of = |span: &Span| Text::new(run.part_name(span.part)).small();

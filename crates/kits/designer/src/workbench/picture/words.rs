@@ -8,7 +8,7 @@ use sketch::{Area, Em, Place, Sketch, Text, Track};
 
 /// The height of a line where there is room, and at least.
 const LINE: Em = Em(1.15);
-const LOWEST_LINE: Em = Em(0.95);
+const MIN_LINE_HEIGHT: Em = Em(0.95);
 /// The height of the name's line in a card that has two lines for remarks.
 const ROOMY_HEAD: Em = Em(1.5);
 /// From these heights on, a card has its name on top, and one or two lines of remarks at its foot.
@@ -57,9 +57,9 @@ impl Words {
             };
         }
         // A low card of medium width: the name on top, and one remark to the right of the machines.
-        let rows = (inner.h / (LOWEST_LINE * em)) as usize;
+        let rows = (inner.h / (MIN_LINE_HEIGHT * em)) as usize;
         if inner.w < LEAST_FOR_FLAT * em && rows > 1 {
-            let (name, rest) = inner.split_top(LOWEST_LINE * em);
+            let (name, rest) = inner.split_top(MIN_LINE_HEIGHT * em);
             let (inside, remarks) = rest.split_right((rest.w / 2.0).min(NUMBER_WIDTH * em));
             return Words { name: across.in_row(name), inside, remarks, lines: 1 };
         }
