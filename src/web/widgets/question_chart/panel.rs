@@ -84,16 +84,13 @@ pub fn Panel(
     let position = page.memo(move |state| plan.get()?.scale.position(state.edited_run()));
     let dot = page.memo(move |state| match state.question() {
         Some(_) => plan.get()?.scale.dot(state.edited_run()),
-        // Without a question, this is an author's figure. Its author has chosen the chart for the
-        // figure's actions, so the dot always shows.
+        // Without a question, this is an author's figure, whose chart was chosen for its actions.
         None => position.get(),
     });
     let is_outside_chart = Memo::new(move |_| position.get().is_some() && dot.get().is_none());
 
-    // `Remount` takes a memo.
     let heading = Memo::new(move |_| heading.get());
-    // The plan's note is written for the text that comes with the question, such as a calculator's
-    // sheet. So it is hidden once the reader has replaced that text.
+    // The plan's note is about the question's example text, and is hidden if that text is replaced.
     let has_replaced_text = page.memo(PageState::has_replaced_text);
     let note = move || {
         if is_outside_chart.get() {

@@ -125,8 +125,7 @@ impl<'a> Layout<'a> {
             if shown.has_part(Extra::Rule) || has_calendar { RULE_HEIGHT * em } else { 0.0 };
         let rule_with_gap = rule_height + rule_height.min(sketch.space.large);
         let is_note_alone = shown.hides_reader() && shown.write.is_some() && rule_height == 0.0;
-        // The bottom row holds the reader's desk, the rule, and the note unless the note has a
-        // footer.
+        // The bottom row holds the reader's desk, the rule, and the note if there is no footer.
         let is_note_in_row = !has_footer && sketch.has_note_room();
         let bottom_height = if is_note_in_row {
             desk_height.max(rule_height + rule_with_gap)
