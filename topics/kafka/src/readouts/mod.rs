@@ -265,8 +265,8 @@ impl World {
         let p99_text = p99.map_or(String::new(), |ms| grouped(ms as i64));
         let warning = self.delay_warning();
         let label = format!(
-            "from a record’s append until it is processed, median; 99th percentile: {p99_text} \
-             ms{warning}"
+            "from a record’s append until it is processed, median of the latest records; \
+             their 99th percentile: {p99_text} ms{warning}"
         );
         list.whole("delay", median, "ms", &label);
         list.whole("delay-p99", p99, "ms", "");
