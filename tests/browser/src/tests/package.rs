@@ -123,7 +123,9 @@ fn some_figures_can_be_copied(
     copy(&["docs/few", "--only", "quorum,capacity"])?;
     let folder = blog.folder.join("docs/few");
     let files = files_in(&folder, "")?;
-    ensure!(files.len() < 54, "{files:?}");
+    // Each of the three topics brings its archive, which an old post may need.
+    let archives = files.iter().filter(|name| name.contains("--archive-")).count();
+    ensure!(archives == 3 && files.len() - archives < 54, "{files:?}");
     for name in files.iter().filter(|name| name.ends_with(".html")) {
         let text = fs::read_to_string(folder.join(name))?;
         let names_file = |value: &&str| value.contains('.') && !value.contains(' ');
