@@ -11,8 +11,8 @@
     var isFramed = window.parent !== window;
     if (isFramed && /^\?embed\b/.test(window.name)) return window.name;
     var visit = /** @type {PerformanceNavigationTiming | undefined} */ (performance.getEntriesByType("navigation")[0]);
-    var isFigure = isFramed && /^#\/\w/.test(location.hash) || /[?&]figure[.=]/.test(location.hash);
-    return visit && visit.redirectCount > 0 && isFigure ? "?embed" : "";
+    var namesFigure = isFramed && /^#\/\w/.test(location.hash) || /[?&]figure[.=]/.test(location.hash);
+    return visit && visit.redirectCount > 0 && namesFigure ? "?embed" : "";
   }
   if (!location.search && lostQuery()) history.replaceState(history.state, "", lostQuery() + location.hash);
 
@@ -29,9 +29,24 @@
       window.parent.postMessage({ movingParts: 1, event: "painted" }, "*");
     }
   }
-  if (window.parent !== window && /[?&]embed\b/.test(location.search)) {
+
+  // Tells the page around a figure how high the message is that shows in its place. It takes a timer, because a frame far
+  // from the screen gets no animation frames.
+  var FAILURE_CHECK_MS = 200;
+  var isFigure = window.parent !== window && /[?&]embed\b/.test(location.search);
+  function reportFailure() {
+    var message = document.querySelector(".crash, .loading-problem, .note");
+    if (!isFigure || document.querySelector("main:not(.opening)")) return;
+    if (message) {
+      var height = Math.ceil(message.getBoundingClientRect().bottom + scrollY + parseFloat(getComputedStyle(message).marginBottom));
+      window.parent.postMessage({ movingParts: 1, event: "failed", detail: height }, "*");
+    }
+    setTimeout(reportFailure, FAILURE_CHECK_MS);
+  }
+  if (isFigure) {
     window.parent.postMessage({ movingParts: 1, event: "loading", detail: "painted" }, "*");
     reportPainting(0, 0);
+    reportFailure();
   }
 
   /** @param {string} name */
@@ -211,6 +226,7 @@
       area.select();
       if (navigator.clipboard) navigator.clipboard.writeText(area.value).then(function () { copy.textContent = "Copied"; }, function () {});
     };
+    reportFailure();
   }
 
   // A trap ends the program without a panic, for example when memory runs out.

@@ -16,6 +16,10 @@ import { themeAround, watchTheme } from "./page-theme.js";
   const INLINE_LESSON = 'script[type="text/markdown"]';
   // The page refuses a lesson of more than 32,000 bytes. This only keeps much larger files out of its address.
   const MOST_LESSON_LETTERS = 40000;
+  // Says that the poster plays the figure once.
+  const POSTER_PLAYS = "poster-plays";
+  // `state()` waits this long for a figure that neither starts nor fails.
+  const PATIENCE_MS = 60_000;
   // With any of these attributes, the figure shows another run than our default poster, perhaps with the opposite result.
   const RUN_ATTRIBUTES = ["params", "lesson", "steps", "step", "src", LESSON_SRC];
   const FLAGS = /** @type {const} */ (["autoplay", "loop"]);
@@ -34,7 +38,8 @@ import { themeAround, watchTheme } from "./page-theme.js";
     ":host([hidden]){display:none}",
     "iframe,button,img{border:0;width:100%;height:100%;display:block;background:none;padding:0;object-fit:contain;object-position:top}",
     "@media screen{img+img{display:none}}",
-    "@media print{img:first-child{display:none}:host{break-inside:avoid}}",
+    // A figure has no time to lay itself out for the paper, so it gets no wider than it was on the screen.
+    "@media print{img:first-child{display:none}:host{break-inside:avoid}iframe{max-width:var(--screen-width);margin:auto}}",
     "button{cursor:pointer}",
     "button:not(:has(img)){padding:24px;border:1px solid #8884;border-radius:10px;font:inherit;color:inherit}",
     "iframe:not(.ready){position:absolute;top:0;opacity:0}",
@@ -104,7 +109,14 @@ import { themeAround, watchTheme } from "./page-theme.js";
     #waiting = [];
     /** @type {object | null} The latest call of a step by its number, until the figure has gone there. */
     #lastStep = null;
-    #reopening = 0;
+    /** Calls and changes of attributes take their turns, each after the one before it. */
+    #lastTurn = Promise.resolve();
+    // An attribute has changed, and the figure has not been opened again yet.
+    #isOutdated = false;
+    // The figure shows a message in place of itself, and takes no commands.
+    #hasFailed = false;
+    // When the poster was loaded, as a time of `performance.now`.
+    #posterStart = Infinity;
     // The theme that the figure has now.
     #theme = "";
     // The page in the iframe has sent a message. It may still have failed to start.
@@ -155,12 +167,12 @@ import { themeAround, watchTheme } from "./page-theme.js";
       if (name === "poster" && this.#shadow.querySelector("button")) this.#showPoster();
       this.#size();
       if (!LIVE.includes(name)) {
-        clearTimeout(this.#reopening);
         // Several attributes often change together, so the figure is opened again only once.
-        this.#reopening = setTimeout(() => this.isConnected && this.#begin(), 0);
+        this.#isOutdated = true;
+        this.#inTurn(() => { if (this.#isOutdated && this.isConnected) this.#begin(); });
       } else if (name === "step") {
         this.#driven = true;
-        if (after !== null) this.#ask("step", { to: Number(after) });
+        if (after !== null) this.#inTurn(() => this.#ask("step", { to: Number(after) }));
       } else if (name === "theme" || name === "accent") {
         this.adapt(true);
       }
@@ -171,12 +183,16 @@ import { themeAround, watchTheme } from "./page-theme.js";
       const theme = ["light", "dark"].includes(this.theme) ? this.theme : themeAround(this);
       // The first image is for the screen. The second is for paper, which is light.
       this.#shadow.querySelectorAll("img").forEach((image, index) => {
-        const poster = this.#posterIn(index === 0 ? theme : "light");
+        const poster = this.#posterIn(index === 0 ? theme : this.#isPosterMoving() ? "paper" : "light");
         if (image.getAttribute("src") !== poster) image.src = poster;
       });
       if (this.#frame) this.#frame.style.colorScheme = theme;
       if (this.#frame && (again || this.#theme !== theme)) this.#ask("look", { theme, accent: this.accent });
       this.#theme = theme;
+    }
+
+    #isPosterMoving() {
+      return Boolean(this.poster) && this.hasAttribute(POSTER_PLAYS);
     }
 
     /** The URL of the poster. The fragment selects the theme in one from the editor. @param {string} theme */
@@ -194,9 +210,20 @@ import { themeAround, watchTheme } from "./page-theme.js";
       this.#contentHeight = 0;
       this.#waiting = [];
       this.#lastStep = null;
-      for (const [, done] of this.#stateRequests) done(null);
-      this.#stateRequests.clear();
+      this.#isOutdated = false;
+      this.#hasFailed = false;
+      this.#posterStart = Infinity;
+      this.#dropStateRequests();
       this.#shadow.replaceChildren();
+    }
+
+    #dropStateRequests() {
+      for (const done of this.#stateRequests.values()) done(null);
+    }
+
+    #fail() {
+      this.#hasFailed = true;
+      this.#dropStateRequests();
     }
 
     #begin() {
@@ -224,7 +251,8 @@ import { themeAround, watchTheme } from "./page-theme.js";
       const showWords = () => { button.textContent = this.loading === "click" ? label : this.#name(); };
       button.setAttribute("aria-label", label);
       const isDefaultRun = this.explainer && !RUN_ATTRIBUTES.some((name) => this.getAttribute(name)) && !this.querySelector(INLINE_LESSON);
-      const image = () => Object.assign(new Image(), { alt: "", onerror: showWords });
+      const onload = () => { this.#posterStart = Math.min(this.#posterStart, performance.now()); };
+      const image = () => Object.assign(new Image(), { alt: "", onload, onerror: showWords });
       if (this.poster || isDefaultRun) button.append(image(), image());
       else showWords();
       button.onclick = () => this.load();
@@ -243,10 +271,12 @@ import { themeAround, watchTheme } from "./page-theme.js";
       if (parseFloat(this.width) > 0) this.style.maxWidth = `${parseFloat(this.width)}px`;
       // A message in place of the figure needs no more than its own height.
       if (this.#shadow.querySelector("p")) return;
-      const fixed = parseFloat(this.height);
+      // A figure that has failed gives up the room that was meant for it.
+      const fixed = this.#hasFailed ? 0 : parseFloat(this.height);
       const reported = this.#frame?.className && this.#contentHeight;
       const height = fixed > 0 ? fixed : reported || this.#expectedHeight();
       Object.assign(this.style, { height: `${Math.ceil(height)}px`, minHeight: 0 });
+      if (!matchMedia("print").matches) this.#frame?.style.setProperty("--screen-width", `${this.clientWidth}px`);
     }
 
     #expectedHeight() {
@@ -292,7 +322,7 @@ import { themeAround, watchTheme } from "./page-theme.js";
 
     /** Opens the figure now, even if it is far from the screen. */
     load() {
-      if (this.#frame || this.#lessonRequest) return;
+      if (this.#frame || this.#lessonRequest || !this.isConnected) return;
       if (near) near.unobserve(this);
       const isUnfinished = document.readyState === "loading" && !this.params && !this.lesson && !this.nextSibling;
       if (!this.lessonSrc && !isUnfinished && !this.querySelector(INLINE_LESSON)) return this.#open();
@@ -331,7 +361,7 @@ import { themeAround, watchTheme } from "./page-theme.js";
       for (const poster of this.#shadow.querySelectorAll("button")) poster.remove();
       this.#shadow.append(line);
       this.style.height = "";
-      for (const [, done] of this.#stateRequests) done(null);
+      this.#fail();
     }
 
     #open() {
@@ -372,6 +402,7 @@ import { themeAround, watchTheme } from "./page-theme.js";
       link.href = address.href;
       link.textContent = "This figure cannot be shown here. Open it on its own page.";
       this.#shadow.append(link);
+      this.#fail();
     }
 
     /**
@@ -391,10 +422,13 @@ import { themeAround, watchTheme } from "./page-theme.js";
       this.#alive = true;
       if (event === "state") {
         this.#stateRequests.get(number)?.(detail);
-        this.#stateRequests.delete(number);
         return;
       }
-      if (event === "height" && typeof detail === "number" && detail > 0 && detail < 20000) {
+      if (event === "failed") {
+        this.#fail();
+        this.#show();
+      }
+      if (["height", "failed"].includes(event) && typeof detail === "number" && detail > 0 && detail < 20000) {
         this.#contentHeight = detail;
         this.#size();
       }
@@ -423,11 +457,35 @@ import { themeAround, watchTheme } from "./page-theme.js";
       if (event === "stepchange") this.#lastStep = null;
       if (!this.#isReady && event === "ready") {
         this.#isReady = true;
+        this.#hasFailed = false;
+        this.#size();
+        this.#takeOverFromPoster();
         for (const message of this.#waiting.splice(0)) this.#send(message);
       }
       if (EVENTS.includes(event)) {
         this.dispatchEvent(new CustomEvent(event, { detail }));
       }
+    }
+
+    /** A moving poster cannot be paused or asked, so the figure goes to where the poster must be by now. */
+    #takeOverFromPoster() {
+      if (!this.#isPosterMoving() || !this.#shadow.querySelector("img")) return;
+      const { top, bottom } = this.getBoundingClientRect();
+      // A reader who has not come to the figure yet sees it from its start.
+      const playedMs = bottom > 0 && top < innerHeight ? performance.now() - this.#posterStart : 0;
+      this.#send({ call: "take-over", seconds: Math.max(0, playedMs) / 1000 });
+    }
+
+    /** @template T @param {() => T | Promise<T>} action */
+    #inTurn(action) {
+      const result = this.#lastTurn.then(action);
+      this.#lastTurn = result.then(() => {}, reportError);
+      return result;
+    }
+
+    /** Opens the figure if necessary, and sends it a call. @param {string} call */
+    #command(call, more = {}) {
+      this.#inTurn(() => { this.load(); this.#ask(call, more); });
     }
 
     /** @param {object} message */
@@ -451,22 +509,28 @@ import { themeAround, watchTheme } from "./page-theme.js";
       else this.removeAttribute(LESSON_SRC);
     }
 
-    play() { this.load(); this.#ask("play"); }
-    pause() { this.#ask("pause"); }
+    play() { this.#command("play"); }
+    pause() { this.#inTurn(() => this.#ask("pause")); }
     /**
      * Goes to a moment of the run.
      * @param {number} seconds
      */
-    seek(seconds) { this.load(); this.#ask("seek", { to: Number(seconds) }); }
+    seek(seconds) { this.#command("seek", { to: Number(seconds) }); }
 
-    /** Returns a promise of the figure's state: { link, time, end, playing, lesson, step, steps, broken }. */
+    /** Returns a promise of the figure's state: { link, time, end, playing, lesson, step, steps, broken }, or of null. */
     state() {
-      this.load();
-      return new Promise((done) => {
+      return this.#inTurn(() => new Promise((done) => {
+        if (!this.isConnected || this.#hasFailed) return done(null);
         const number = ++this.#number;
-        this.#stateRequests.set(number, done);
+        const timer = setTimeout(() => this.#stateRequests.get(number)?.(null), PATIENCE_MS);
+        this.#stateRequests.set(number, (state) => {
+          clearTimeout(timer);
+          this.#stateRequests.delete(number);
+          done(state);
+        });
+        this.load();
         this.#ask("state", { number });
-      });
+      }));
     }
 
     /**
@@ -474,7 +538,7 @@ import { themeAround, watchTheme } from "./page-theme.js";
      * @returns {(to?: number | string) => void}
      */
     get step() {
-      const step = (/** @type {number | string} */ to = "next") => { this.#driven = true; this.load(); this.#ask("step", { to }); };
+      const step = (/** @type {number | string} */ to = "next") => { this.#driven = true; this.#command("step", { to }); };
       step.valueOf = () => Number(this.getAttribute("step"));
       return step;
     }

@@ -2,7 +2,7 @@
 //
 // A poster is an SVG with a copy of the figure's HTML and CSS, so its text and controls are laid out as in the live
 // figure, at any width and with the reader's fonts. A canvas becomes one drawing for each width, of which a media query
-// shows the nearest. The fragment `#light` or `#dark` selects a theme.
+// shows the nearest. The fragment `#light` or `#dark` selects a theme. `#paper` is light, and stops a moving poster.
 
 const PATIENCE_MS = 60_000;
 /** A measurement waits this long, because the preview comes first and the author may still be typing. */
@@ -16,7 +16,9 @@ const UNFINISHED_CHART = '.chart-body[aria-busy="true"], main:not(:has(.note)) .
 const UNSEEN = "[hidden], .heard, .picture-note, .live, .over, script, noscript, dialog";
 const USELESS_ATTRIBUTES = /^(target|rel|title|tabindex|aria-(label|describedby|valuetext))$/;
 const DARK = ":has(#dark:target)";
-const LIGHT = ":has(#light:target)";
+const LIGHT = ":has(#light:target, #paper:target)";
+/** A browser plays an image only if its outermost `svg` has an animation. */
+const ROOT_ANIMATION = '<g><set attributeName="opacity" to="1" dur="31s"/></g>';
 
 const nextFrame = () => new Promise(requestAnimationFrame);
 
@@ -33,7 +35,7 @@ class HiddenFigure {
    * Opens the figure at each width in turn, and returns what `read` finds there.
    * @template T @param {PosterRequest} request @param {() => T} read
    */
-  async atEachWidth({ address, widths, height }, read) {
+  async atEachWidth({ address, widths, height, isMoving }, read) {
     const frame = this.#frame;
     // `boot.js` takes the query from the name if a redirect has dropped it.
     Object.assign(frame, { src: address, name: new URL(address).search, inert: true, width: widths[0], height: height || 600 });
@@ -44,6 +46,8 @@ class HiddenFigure {
     document.body.append(frame);
     try {
       await Promise.race([painted, loaded.then(() => this.page && painted)]);
+      // The numbers beside a moving picture are those of its end.
+      if (isMoving) this.#send("take-over", { seconds: Infinity });
       await this.#chartComputed();
       const found = [];
       for (const width of widths) {
@@ -66,10 +70,15 @@ class HiddenFigure {
     return Math.ceil(this.page.querySelector("main")?.getBoundingClientRect().height ?? 0);
   }
 
-  /** @returns {Promise<string[]>} */
-  async pictures() {
+  /** @param {string} call */
+  #send(call, more = {}) {
+    this.#frame.contentWindow?.postMessage({ movingParts: 1, call, ...more }, "*");
+  }
+
+  /** @param {boolean} areMoving @returns {Promise<string[]>} */
+  async pictures(areMoving) {
     const answer = this.#event("pictures");
-    this.#frame.contentWindow?.postMessage({ movingParts: 1, call: "pictures" }, "*");
+    this.#send(areMoving ? "moving-pictures" : "pictures");
     const pictures = await answer;
     if (!Array.isArray(pictures)) throw new Error("the figure gave no pictures");
     return pictures;
@@ -126,9 +135,9 @@ export async function figureHeights(request) {
 
 /** @param {PosterRequest} request */
 export async function figurePoster(request) {
-  const { widths, title } = request;
+  const { widths, title, isMoving } = request;
   const figure = new HiddenFigure(AbortSignal.timeout(PATIENCE_MS));
-  const layouts = await figure.atEachWidth(request, async () => ({ pictures: await figure.pictures(), ...await copyOf(figure.page) }));
+  const layouts = await figure.atEachWidth(request, async () => ({ pictures: await figure.pictures(isMoving), ...await copyOf(figure.page) }));
   const { body, css, rootAttributes } = layouts[layouts.length - 1];
   const darkRules = new Set();
   /** @param {string} _ @param {string} rules */
@@ -146,11 +155,12 @@ export async function figurePoster(request) {
     ...Array.from(darkRules, (rule) => `:root${DARK} ${rule}`),
     "@media (prefers-color-scheme: dark){", ...Array.from(darkRules, (rule) => `:root:not(${LIGHT}) ${rule}`), "}",
     ...widthRules(widths),
+    ":root:has(#paper:target) .in-motion{display:none}:root:has(#paper:target) .at-rest{display:inline}",
     // In an image, a transition to another theme would never end.
     "*{transition:none!important;animation:none!important}",
   ].join("\n");
   const svg = `<svg xmlns="http://www.w3.org/2000/svg" role="img"${rootAttributes}><title>${escaped(title)}</title>
-<style>${escaped(style)}</style><g id="light"/><g id="dark"/>
+<style>${escaped(style)}</style><g id="light"/><g id="dark"/><g id="paper"/>${isMoving ? ROOT_ANIMATION : ""}
 <foreignObject width="100%" height="100%">${content}</foreignObject></svg>\n`;
   // XML allows no control characters, even in escaped form.
   return svg.replace(/(?![\t\n\r])[\p{Control}\p{Surrogate}\ufffe\uffff]/gu, "\ufffd");

@@ -62,7 +62,7 @@ export interface MovingPartsElement extends HTMLElement {
   play(): void;
   pause(): void;
   seek(seconds: number): void;
-  /** Gives null if the figure is removed or opened again before it answers. */
+  /** Gives null if the figure is removed, fails to load, or has not answered after a minute. */
   state(): Promise<State | null>;
   addEventListener: Listen & HTMLElement["addEventListener"];
 }
@@ -73,6 +73,8 @@ type TextAttribute = "explainer" | "params" | "lesson" | "steps" | "show" | "con
 /** The element's attributes in JSX. They use none of React's types, which a project may lack. */
 export interface MovingPartsAttributes extends Partial<Pick<MovingPartsElement, TextAttribute | "autoplay" | "loop">> {
   "lesson-src"?: string;
+  /** Says that the poster plays the figure once. */
+  "poster-plays"?: string;
   step?: number | string;
   width?: number | string;
   height?: number | string;

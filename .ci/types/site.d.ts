@@ -53,4 +53,5 @@ interface PosterRequest {
   title: string;
   widths: number[];
   height: number;
+  isMoving: boolean;
 }

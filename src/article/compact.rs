@@ -2,6 +2,7 @@
 //! on each line: invisible shapes are dropped, each distinct style becomes a CSS class, and a shape
 //! that occurs several times is defined once and placed with `<use>`.
 
+use crate::export::xml;
 use draw::scene::Token;
 use draw::sheet::Sheet;
 use draw::svg;
@@ -76,12 +77,8 @@ impl Picture {
         else {
             return Some(Line::Other(line.into()));
         };
-        // Splitting at the quotes gives names and values in turn.
-        let words: Vec<_> = attributes.split('"').collect();
-        let attributes =
-            words.chunks_exact(2).map(|pair| (pair[0].trim_matches([' ', '=']), pair[1]));
         let (geometry, paint): (Vec<_>, Vec<_>) =
-            attributes.partition(|(name, _)| GEOMETRY.contains(name));
+            xml::attributes(attributes).partition(|(name, _)| GEOMETRY.contains(name));
 
         let has_stroke = paint.iter().any(|(name, _)| *name == "stroke");
         if paint.contains(&("fill-opacity", "0%")) && !has_stroke {

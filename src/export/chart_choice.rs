@@ -3,6 +3,7 @@
 use super::draft::Draft;
 use super::suggestion::control_for;
 use crate::state::PageState;
+use crate::state::own_figure::chart_named;
 use explainer::figure::{MOST_CONTROLS, name_of};
 use explainer::lesson::Control;
 use questions::Setting;
@@ -18,9 +19,13 @@ pub struct OfferedChart {
     pub control: Option<Control>,
 }
 
-/// The charts of the open question. The charts of other questions would not fit the run.
-pub fn offered_charts(state: &PageState) -> Vec<OfferedChart> {
-    let Some(question) = state.question() else { return Vec::new() };
+/// The charts of the open question, or of the one to which a reopened figure's chart belongs. The
+/// charts of other questions would not fit the run.
+pub fn offered_charts(state: &PageState, chosen: Option<&str>) -> Vec<OfferedChart> {
+    let of_chosen = chosen.and_then(|name| chart_named(state.entry, name));
+    let Some(question) = of_chosen.map(|(question, _)| question).or(state.question()) else {
+        return Vec::new();
+    };
     let offer = |setting: &Setting| {
         let control = control_for(question, setting, state.run())?;
         let metrics = setting.metrics().into_iter().map(|index| &question.metrics[index]);
@@ -73,7 +78,7 @@ mod tests {
 
     #[test]
     fn a_chart_brings_its_slider_and_keeps_at_least_one_result() {
-        let chart = &offered_charts(&open("#/quorum?explore=quorums"))[1];
+        let chart = &offered_charts(&open("#/quorum?explore=quorums"), None)[1];
         let mut draft = Draft::default();
         chart.toggle(&mut draft);
         assert!(draft.controls[0].target.starts_with("r=1.."), "{:?}", draft.controls);

@@ -46,15 +46,13 @@ impl Form {
         match self {
             Form::Element => placeholder.element(figure),
             Form::Shortcode => shortcode(figure, placeholder),
-            Form::Iframe => figure.iframe(),
+            Form::Iframe => placeholder.fit_iframe(figure.iframe(), figure),
             // The file has its run and its options inside.
-            Form::File => Figure {
-                page: &format!("{file_stem}.html"),
-                fragment: "",
-                frame: &Frame::default(),
-                ..*figure
+            Form::File => {
+                let page = &format!("{file_stem}.html");
+                let in_file = Figure { page, fragment: "", frame: &Frame::default(), ..*figure };
+                placeholder.fit_iframe(in_file.iframe_of_file(), figure)
             }
-            .iframe_of_file(),
             Form::SingleFile => figure.iframe_of_file(),
             Form::Address => figure.source(),
             Form::Markdown => figure.markdown(Some(&format!("{file_stem}.png"))),

@@ -1,5 +1,6 @@
 //! What an author has typed and chosen in the figure editor, and the link that results.
 
+use explainer::Picture;
 use explainer::figure::{self, Figure, Opens};
 use explainer::lesson::Control;
 use explainer::overlay::{self, NOTE_KEY, PLAIN, THINGS_KEY};
@@ -52,6 +53,14 @@ impl Default for Options {
     }
 }
 
+/// The poster that the author has saved last.
+#[derive(Clone, Debug, PartialEq)]
+pub struct SavedPoster {
+    pub file: String,
+    /// A digest of the figure at that time. A figure with another one has no poster.
+    pub version: u32,
+}
+
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Draft {
     /// The text fields as they were typed, with any mistakes.
@@ -66,6 +75,13 @@ pub struct Draft {
     pub results: Vec<String>,
     pub opens: Opens,
     pub moment: Micros,
+    /// These three are `None` while they follow the figure that the editor has started from.
+    pub plays_from: Option<Micros>,
+    pub picture: Option<Picture>,
+    pub layers: Option<Vec<String>>,
+    /// Whether the next poster plays the figure once.
+    pub has_moving_poster: bool,
+    pub poster: Option<SavedPoster>,
     pub options: Options,
     /// An index in `DESTINATIONS`.
     pub destination: usize,
@@ -148,18 +164,29 @@ impl Draft {
         self.text(CAPTION).trim().replace('\n', " ")
     }
 
-    /// `view` says which picture and which of its parts the figure shows.
-    pub fn figure_link(&self, run: &Link, view: &Figure) -> Link {
-        let figure = Figure {
+    /// Where playback starts. `source` is the figure that the editor has started from.
+    pub fn start(&self, source: &Figure) -> Micros {
+        let start = self.plays_from.unwrap_or(source.plays_from);
+        let is_too_late = self.opens == Opens::Moment && (1..=start).contains(&self.moment);
+        if is_too_late { 0 } else { start }
+    }
+
+    pub fn figure(&self, source: &Figure) -> Figure {
+        Figure {
             caption: self.caption(),
             controls: self.controls.clone(),
             readouts: self.readouts.clone(),
             chart: self.chart.clone(),
             results: self.results.clone(),
             opens: self.opens,
-            ..view.clone()
-        };
-        figure.link(&self.run_link(run))
+            plays_from: self.start(source),
+            picture: self.picture.unwrap_or(source.picture),
+            parts: self.layers.clone().or(source.parts.clone()),
+        }
+    }
+
+    pub fn figure_link(&self, run: &Link, source: &Figure) -> Link {
+        self.figure(source).link(&self.run_link(run))
     }
 
     /// The draft as text for the browser's storage. Unlike the figure's link, it keeps mistakes and
@@ -174,12 +201,19 @@ impl Draft {
             ("destination", Some(self.destination as u32)),
             ("width", size.width),
             ("height", size.height),
+            ("picture", self.picture.map(|picture| picture as u32)),
+            ("moving-poster", self.has_moving_poster.then_some(1)),
         ];
         let mut parts: Vec<_> = self.texts.clone().into_iter().collect();
         parts.extend(
             numbers.into_iter().filter_map(|(key, number)| Some((key.into(), number?.to_string()))),
         );
         parts.push(("frame".into(), frame::write(frame)));
+        parts.extend(self.plays_from.map(|at| ("from".into(), at.to_string())));
+        parts.extend(self.layers.as_ref().map(|keys| ("layers".into(), keys.join(","))));
+        if let Some(SavedPoster { file, version }) = &self.poster {
+            parts.push(("poster".into(), format!("{version}\n{file}")));
+        }
         parts.extend(self.readouts.iter().map(|id| ("readout".into(), id.clone())));
         parts.extend(self.chart.clone().map(|name| ("chart".into(), name)));
         parts.extend(self.results.iter().map(|name| ("result".into(), name.clone())));
@@ -207,6 +241,17 @@ impl Draft {
                 "width" => draft.options.size.width = number,
                 "height" => draft.options.size.height = number,
                 "frame" => draft.options.frame = frame::read(&value).0,
+                "picture" => draft.picture = Some(nth(&[Picture::Stage, Picture::Diagram], index)),
+                "moving-poster" => draft.has_moving_poster = index == 1,
+                "from" => draft.plays_from = value.parse().ok(),
+                "layers" => {
+                    draft.layers = Some(value.split_terminator(',').map(String::from).collect())
+                }
+                "poster" => {
+                    draft.poster = value.split_once('\n').and_then(|(version, file)| {
+                        Some(SavedPoster { file: file.into(), version: version.parse().ok()? })
+                    })
+                }
                 "readout" => draft.readouts.push(value),
                 "chart" => draft.chart = Some(value),
                 "result" => draft.results.push(value),
@@ -281,7 +326,16 @@ mod tests {
 
     #[test]
     fn a_stored_draft_keeps_mistakes_and_unused_texts() {
-        let mut draft = Draft { note: Note::Hidden, destination: 3, ..edited() };
+        let mut draft = Draft {
+            note: Note::Hidden,
+            destination: 3,
+            plays_from: Some(0),
+            picture: Some(Picture::Diagram),
+            layers: Some(Vec::new()),
+            has_moving_poster: true,
+            poster: Some(SavedPoster { file: "a b.svg".into(), version: u32::MAX }),
+            ..edited()
+        };
         draft.texts.insert(CAPTION.into(), "too long ".repeat(90));
         draft.options = Options {
             content: Content::Lesson,

@@ -1,6 +1,7 @@
 //! Plans an exported video: the run, simulation time and duration of each frame.
 
-use explainer::Step;
+use crate::state::own_figure::Times;
+use explainer::{Player, Step, handout};
 use sim::{MS, Micros, SECOND, time};
 
 /// If a lesson's step would take more than this many seconds, the film shows it faster, as the page
@@ -33,7 +34,22 @@ pub struct VideoFrame {
     pub hold: Micros,
 }
 
+impl VideoFrame {
+    /// Brings a run to this frame. Where a film rests, its sampled numbers are the page's.
+    pub fn go_to(self, run: &mut dyn Player) {
+        run.seek(self.at);
+        if self.hold >= REST {
+            handout::refine(run);
+        }
+    }
+}
+
 impl VideoSegment {
+    /// The film of an author's figure. `percent` is its speed, of which the live figure has 100.
+    pub fn of_figure(Times { from, to, pace, .. }: Times, percent: u64) -> VideoSegment {
+        VideoSegment { run: 0, from, to, rate: rate(pace, percent), rest: READ }
+    }
+
     /// The part of a film that shows a lesson's step. `pace` is how many microseconds of the run
     /// pass in one second at normal speed. `percent` is the speed that the reader has chosen.
     pub fn of_step(

@@ -1,14 +1,17 @@
 //! Exports of a run: pictures in any size, films and tables. The page paints and saves what is laid
 //! out here.
 
-mod caption;
+pub mod animated;
 pub mod chart_choice;
 pub mod deck;
 pub mod destinations;
 pub mod draft;
+pub mod figure;
+pub mod file_name;
 pub mod film;
 pub mod hosted;
 pub mod pasted_code;
+mod pictures;
 pub mod placeholder;
 pub mod png;
 pub mod suggestion;
@@ -16,24 +19,27 @@ pub mod tables;
 pub mod xml;
 pub mod zip;
 
+pub use pictures::Shown;
+
+use crate::state::own_figure::picture_height;
 use draw::scene::{Anchor, Face, Layer, Scene, Shape, Token, text_width};
-use draw::sheet::{Placed, Sheet};
-use explainer::figure::Figure;
-use explainer::{Parts, Picture, Player, View};
+use draw::sheet::Sheet;
+use explainer::{Parts, Player};
+use figure::Description;
+use pictures::{Pictures, Room};
+use std::rc::Rc;
 
 /// The default layout size, in layout units. Higher-resolution exports scale up the same layout.
 const DESK: (f32, f32) = (960.0, 540.0);
-/// Below this width in layout units, two pictures are stacked vertically, as on a phone.
-const NARROW: f32 = 620.0;
-/// The second picture's fraction of the width when two pictures are side by side.
-const ASIDE: f32 = 0.42;
-/// The shares of the height that the main picture gets, and that a diagram below it gets at least.
-const MAIN_SHARE: f32 = 0.55;
-const LEAST_DIAGRAM_SHARE: f32 = 0.3;
 /// How often the layout is tried at a smaller scale.
 const MOST_ATTEMPTS: usize = 4;
-/// Line heights for a run's name in a comparison, and for the caption.
-const NAME: f32 = 28.0;
+/// In a fixed size, the picture of a figure gets at least this height, and all else shrinks with it.
+const LEAST_PICTURE_HEIGHT: f32 = 320.0;
+/// In a size that is this much wider than high, as on a slide, a chart is beside the picture. It
+/// gets this share of the width.
+const LANDSCAPE: f32 = 1.4;
+const CHART_SHARE: f32 = 0.38;
+/// The height of a line of the caption.
 const LINE: f32 = 21.0;
 const MARGIN: f32 = 14.0;
 
@@ -47,30 +53,52 @@ pub struct NamedRun<'a> {
     pub player: &'a mut dyn Player,
 }
 
+impl<'a> NamedRun<'a> {
+    pub fn all(
+        names: &'a [String],
+        runs: impl IntoIterator<Item = &'a mut Box<dyn Player>>,
+    ) -> Vec<NamedRun<'a>> {
+        names.iter().zip(runs).map(|(name, run)| NamedRun { name, player: &mut **run }).collect()
+    }
+}
+
+/// What an export shows.
+#[derive(Clone)]
+pub enum Subject {
+    /// The pictures of a page or of a lesson's step, with these optional parts. Without a fixed
+    /// height, they get at most `room` layout units.
+    Pictures {
+        shown: Shown,
+        parts: Parts,
+        room: f32,
+    },
+    Figure(Rc<Description>),
+}
+
 /// The options of an exported picture.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone)]
 pub struct PictureOptions {
+    pub subject: Subject,
     /// The width of the picture in pixels.
     pub width: u32,
-    /// The height of the picture in pixels. `None`: as high as the content, up to a limit.
+    /// The height of the picture in pixels. `None`: as high as the content.
     pub height: Option<u32>,
-    /// That limit, in layout units.
-    pub room: f32,
-    /// The optional parts of the picture.
-    pub parts: Parts,
-    /// Whether to include the second picture. `None`: it is included if it has any content.
-    pub diagram: Option<bool>,
-    /// The caption's lines. The first one is bold.
+    /// Lines of text below everything else. The first one is bold.
     pub caption: Vec<String>,
     /// Whether the picture has the same scale as the page, where a layout unit is a pixel.
     pub plain: bool,
 }
 
+impl PictureOptions {
+    /// A figure as it looks in a column of this width.
+    pub fn of_figure(figure: Rc<Description>, width: u32) -> PictureOptions {
+        let subject = Subject::Figure(figure);
+        PictureOptions { subject, width, height: None, caption: Vec::new(), plain: false }
+    }
+}
+
 /// Draws the runs into a picture of the given size. Content that does not fit is scaled down, not
-/// cut off.
-///
-/// From top to bottom there are the runs' pictures, the caption of an author's figure, and the
-/// caption from the options. They are laid out in layout units, and `scale` is the pixels per unit.
+/// cut off. It is laid out in layout units, and `scale` is the pixels per unit.
 pub fn sheet(runs: &mut [NamedRun], options: &PictureOptions) -> Sheet {
     let width = options.width.clamp(LEAST, MOST);
     let height = options.height.map(|height| height.clamp(LEAST, MOST));
@@ -78,45 +106,15 @@ pub fn sheet(runs: &mut [NamedRun], options: &PictureOptions) -> Sheet {
     let height_px = height.map(|height| height as f32);
     let mut scale = if options.plain { 1.0 } else { initial_scale(width_px, height_px) };
 
-    let figure = runs.first().and_then(|run| Figure::of(&run.player.link()));
-    let authors_caption = |scale: f32| {
-        figure.as_ref().map(|figure| caption::scene(&figure.caption, width_px / scale))
-    };
-    let caption_height =
-        if options.caption.is_empty() { 0.0 } else { options.caption.len() as f32 * LINE + MARGIN };
-    let height_of_captions =
-        |scale: f32| caption_height + authors_caption(scale).map_or(0.0, |scene| scene.height);
-
-    // A picture may be higher than the room that it was given. Zoom out, and try again.
-    let mut all = Pictures::default();
+    // The content may be higher than the room that it was given. Zoom out, and try again.
+    let room = |scale: f32| height_px.map(|height_px| height_px / scale);
+    let mut all = content(runs, options, width_px / scale, room(scale));
     for _ in 0..MOST_ATTEMPTS {
-        let room = match height_px {
-            Some(height_px) => (height_px / scale - height_of_captions(scale)).max(1.0),
-            None => options.room,
-        };
-        all = pictures(runs, width_px / scale, room, options, figure.as_ref());
-        if height_px.is_none() || all.height <= room + 0.5 {
-            break;
-        }
-        scale *= (room / all.height).max(0.3);
+        let Some(too_little) = room(scale).filter(|room| all.height > room + 0.5) else { break };
+        scale *= (too_little / all.height).max(0.3);
+        all = content(runs, options, width_px / scale, room(scale));
     }
-
-    // Centre the pictures vertically in the space above the captions.
-    let below = height_of_captions(scale);
-    let captions_top = height_px.map_or(all.height, |height_px| height_px / scale - below);
-    let spare = ((captions_top - all.height) / 2.0).max(0.0);
-    for part in &mut all.parts {
-        part.y += spare;
-    }
-
-    if let Some(scene) = authors_caption(scale) {
-        all.parts.push(Placed { x: 0.0, y: captions_top, scene });
-    }
-    if !options.caption.is_empty() {
-        let scene = text_scene(width_px / scale, caption_height, &options.caption);
-        all.parts.push(Placed { x: 0.0, y: captions_top + below - caption_height, scene });
-    }
-    let height = height.unwrap_or(((captions_top + below) * scale).ceil() as u32).clamp(1, MOST);
+    let height = height.unwrap_or((all.height * scale).ceil() as u32).clamp(1, MOST);
     Sheet { width, height, scale, parts: all.parts }
 }
 
@@ -127,142 +125,63 @@ fn initial_scale(width_px: f32, height_px: Option<f32>) -> f32 {
     height_px.map_or(by_width, |height_px| by_width.min(height_px / default_height)).max(1.0)
 }
 
-#[derive(Default)]
-struct Pictures {
-    parts: Vec<Placed>,
-    height: f32,
-}
-
-impl Pictures {
-    fn put(&mut self, x: f32, y: f32, scene: Scene) {
-        self.height = self.height.max(y + scene.height);
-        self.parts.push(Placed { x, y, scene });
-    }
-}
-
-/// Arranges pictures as the page does: a run with its second picture beside or below it, or two
-/// runs side by side. An author's figure has the one picture that they have chosen.
-fn pictures(
+/// From top to bottom: the runs' pictures; a figure's numbers, chart and caption; and the caption
+/// from the options. The pictures are centred in the height that the rest leaves.
+fn content(
     runs: &mut [NamedRun],
-    width: f32,
-    room: f32,
     options: &PictureOptions,
-    figure: Option<&Figure>,
+    width: f32,
+    height: Option<f32>,
 ) -> Pictures {
-    let is_comparison = runs.len() > 1;
-    let is_wide = width >= NARROW;
-    let are_side_by_side = is_comparison && is_wide;
+    let figure = if let Subject::Figure(figure) = &options.subject { Some(figure) } else { None };
+    let is_landscape = height.is_some_and(|height| width >= LANDSCAPE * height);
+    let chart_beside = figure.filter(|figure| is_landscape && figure.has_chart());
+    let mut below = Vec::new();
+    if let Some((figure, run)) = figure.zip(runs.first()) {
+        below.extend(figure.numbers_scene(run.player, width));
+        if chart_beside.is_none() {
+            below.extend(figure.chart_scene(width, None));
+        }
+        below.push(figure.caption_scene(width));
+    }
+    if !options.caption.is_empty() {
+        let height = options.caption.len() as f32 * LINE + MARGIN;
+        below.push(text_scene(width, height, &options.caption));
+    }
+    let left_over = height.map(|all| below.iter().fold(all, |left, scene| left - scene.height));
 
-    // Runs side by side have the full height each. Runs one above the other share it.
-    let rows = if is_comparison && !is_wide { runs.len() as f32 } else { 1.0 };
-    let name_height = if is_comparison { NAME } else { 0.0 };
-    let cell = Cell {
-        width: if are_side_by_side { width / runs.len() as f32 } else { width },
-        height: room / rows - name_height,
-        is_comparison,
-        is_wide,
-        options,
-        figure,
+    let is_height_free = options.plain && height.is_none();
+    let room = match &options.subject {
+        &Subject::Pictures { shown, parts, room } => {
+            Room { width, height: left_over.unwrap_or(room).max(1.0), is_height_free, shown, parts }
+        }
+        Subject::Figure(figure) => {
+            let column = if chart_beside.is_some() { width * (1.0 - CHART_SHARE) } else { width };
+            let width = column - 2.0 * figure::picture_margin(width);
+            let height = left_over.unwrap_or(picture_height(width)).max(LEAST_PICTURE_HEIGHT);
+            Room { width, height, is_height_free, shown: figure.shown, parts: figure.parts }
+        }
     };
+    let mut all = room.draw(runs);
+    let margin = figure.map_or(0.0, |_| figure::picture_margin(width));
+    for part in &mut all.parts {
+        part.x += margin;
+    }
+    if let Some(figure) = chart_beside
+        && let Some(chart) = figure.chart_scene(width * CHART_SHARE, Some(room.height))
+    {
+        all.put(width - chart.width, 0.0, chart);
+    }
 
-    let mut all = Pictures::default();
-    let mut x = 0.0;
-    let mut top = 0.0;
-    for run in runs {
-        if is_comparison {
-            all.put(x, top, text_scene(cell.width, NAME, &[run.name.to_string()]));
-        }
-        cell.draw(&mut all, &mut *run.player, x, top + name_height);
-        if are_side_by_side {
-            x += cell.width;
-        } else {
-            top = all.height;
-        }
+    let spare = left_over.map_or(0.0, |left_over| left_over - all.height).max(0.0);
+    for part in &mut all.parts {
+        part.y += spare / 2.0;
+    }
+    all.height += spare;
+    for scene in below {
+        all.put(0.0, all.height, scene);
     }
     all
-}
-
-/// The room for one run: its main picture, and perhaps its second picture, the diagram.
-struct Cell<'a> {
-    width: f32,
-    height: f32,
-    is_comparison: bool,
-    /// Whether the whole image is wide enough for two pictures side by side.
-    is_wide: bool,
-    options: &'a PictureOptions,
-    figure: Option<&'a Figure>,
-}
-
-impl Cell<'_> {
-    fn draw(&self, all: &mut Pictures, player: &mut dyn Player, x: f32, y: f32) {
-        let parts = match self.figure {
-            Some(figure) => Parts::named(player.parts(), &figure.parts_in(player)),
-            None => self.options.parts,
-        };
-        let view =
-            View { follow: player.followed(), parts, ..View::sized(self.width, self.height) };
-
-        let is_diagram_below = player.is_diagram_below() || !self.is_wide;
-        let diagram_width =
-            if is_diagram_below { self.width } else { (self.width * ASIDE).floor() };
-        let diagram_view = View { width: diagram_width, ..view.clone() };
-        // When two runs are compared, a diagram fits only if it goes below the main picture.
-        let may_have_diagram = self.figure.is_none()
-            && self.options.diagram != Some(false)
-            && (!self.is_comparison || player.is_diagram_below());
-        let diagram = if may_have_diagram { player.diagram(&diagram_view) } else { None };
-        let has_diagram = may_have_diagram && self.options.diagram.unwrap_or(diagram.is_some());
-
-        // At the page's scale and without a fixed height, each picture takes its natural height.
-        let is_height_free = self.options.plain && self.options.height.is_none();
-        let mut main_view = view;
-        if has_diagram && !is_diagram_below {
-            main_view.width = self.width - diagram_width;
-        } else if has_diagram && !is_height_free {
-            main_view.height = self.height * MAIN_SHARE;
-        }
-        let main = self.main_scene(player, &main_view);
-        let main_height = main.height;
-        all.put(x, y, main);
-        if !has_diagram {
-            return;
-        }
-
-        let (left, top) =
-            if is_diagram_below { (x, y + main_height) } else { (x + main_view.width, y) };
-        let diagram = if is_diagram_below {
-            // Draw it again, now that the height that is left is known.
-            let left_over = (self.height - main_height).max(self.height * LEAST_DIAGRAM_SHARE);
-            let height = if is_height_free { self.height } else { left_over };
-            player.diagram(&View { height, ..diagram_view })
-        } else {
-            diagram
-        };
-        if let Some(scene) = diagram {
-            all.put(left, top, scene);
-        }
-        let (rule_width, rule_height) =
-            if is_diagram_below { (self.width, 1.0) } else { (1.0, main_height) };
-        all.put(0.0, 0.0, rule(left, top, rule_width, rule_height));
-    }
-
-    /// An author's figure may show the diagram in place of the main picture.
-    fn main_scene(&self, player: &mut dyn Player, view: &View) -> Scene {
-        let shows_diagram = !self.is_comparison
-            && self.figure.is_some_and(|figure| figure.picture_in(player) == Picture::Diagram);
-        if shows_diagram {
-            player.diagram_alone(view).unwrap_or_default()
-        } else {
-            player.scene(view)
-        }
-    }
-}
-
-/// The line between two pictures.
-fn rule(x: f32, y: f32, w: f32, h: f32) -> Scene {
-    let mut live = Layer::default();
-    live.add(Shape::Rect { x, y, w, h, r: 0.0, fill: Some(Token::Line.into()), stroke: None });
-    Scene { width: x + w, height: y + h, live, ..Scene::default() }
 }
 
 /// Draws lines of text, so that each fits the width.
@@ -308,15 +227,8 @@ mod tests {
     use draw::theme::Theme;
 
     fn options(width: u32, height: Option<u32>) -> PictureOptions {
-        PictureOptions {
-            width,
-            height,
-            room: 560.0,
-            parts: Parts::NONE,
-            diagram: None,
-            caption: Vec::new(),
-            plain: false,
-        }
+        let subject = Subject::Pictures { shown: Shown::Stage, parts: Parts::NONE, room: 560.0 };
+        PictureOptions { subject, width, height, caption: Vec::new(), plain: false }
     }
 
     fn player(fragment: &str) -> Box<dyn Player> {
@@ -339,7 +251,10 @@ mod tests {
                 for (w, h) in
                     [(1280, 720), (1920, 1080), (1080, 1080), (400, 300), (600, 1200), (4096, 4096)]
                 {
-                    let sheet = drawn(&mut *player, &options(w, Some(h)));
+                    let shown = if player.has_diagram() { Shown::Both } else { Shown::Stage };
+                    let subject = Subject::Pictures { shown, parts: Parts::NONE, room: 560.0 };
+                    let options = PictureOptions { subject, ..options(w, Some(h)) };
+                    let sheet = drawn(&mut *player, &options);
                     assert_eq!((sheet.width, sheet.height), (w, h), "{fragment}");
                     let right = w as f32 / sheet.scale;
                     let bottom = h as f32 / sheet.scale;
@@ -405,7 +320,10 @@ mod tests {
         {
             let mut player = player(&format!("#/quorum?figure.caption={}", link::encode(&caption)));
             for (width, height) in [(360, None), (640, Some(480)), (1920, Some(1080))] {
-                let sheet = drawn(&mut *player, &options(width, height));
+                let entry = crate::explainers::find("quorum").unwrap();
+                let figure = Rc::new(figure::Describing::begin(entry, &*player).finish());
+                let options = PictureOptions { height, ..PictureOptions::of_figure(figure, width) };
+                let sheet = drawn(&mut *player, &options);
                 let [picture, below] = &sheet.parts[..] else {
                     panic!("{} parts", sheet.parts.len())
                 };

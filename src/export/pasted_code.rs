@@ -1,6 +1,7 @@
 //! Reads a figure back from any code that the editor gives, also after a site's build has minified
 //! it.
 
+use super::destinations::Form;
 use super::draft::{Content, Options, Size};
 use explainer::{figure, formats};
 use link::Link;
@@ -10,9 +11,23 @@ const NO_FIGURE: &str = "This text has no figure. Paste the figure’s link, or 
                          a saved figure, paste the text of its file.";
 const LESSON_IN_FILE: &str =
     "This code shows a lesson from a file. To edit the lesson, drop that file on this page.";
+/// How a shortcode of Hugo begins.
+const SHORTCODE: &str = "{{<";
 
 /// Parses HTML, and returns the first element that matches a CSS selector.
 pub type FindTag<'a> = &'a dyn Fn(&str, &str) -> Option<Tag>;
+
+/// All that a code says besides its link.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Published {
+    pub options: Options,
+    pub form: Form,
+    /// The URL of the page that shows the figure. Empty if the code names none.
+    pub page: String,
+    /// The poster's URL, or empty.
+    pub poster: String,
+    pub has_moving_poster: bool,
+}
 
 /// The code may be a saved figure's file, the `<moving-parts>` element, an iframe, a link in HTML
 /// or Markdown, or a bare address. `corrections` gives their number for a topic's slug.
@@ -20,19 +35,48 @@ pub fn read(
     text: &str,
     find: FindTag,
     corrections: fn(&str) -> usize,
-) -> Result<(Link, Options), String> {
-    let html = as_html(text.trim());
-    let (address, size) = if let Some(tag) = find(&html, "html[data-link]") {
-        (format!("{}{}", tag.text("data-query"), tag.text("data-link")), Size::default())
+) -> Result<(Link, Published), String> {
+    let text = text.trim();
+    let html = as_html(text);
+    let href = find(&html, "a[href*='#/']").map(|tag| tag.text("href").to_string());
+    let mut element = Tag(Vec::new());
+    let (form, address, size) = if let Some(tag) = find(&html, "html[data-link]") {
+        (Form::File, [tag.text("data-query"), tag.text("data-link")].concat(), Size::default())
     } else if let Some(tag) = find(&html, "moving-parts") {
-        (element_address(&tag)?, tag.size())
+        let form = if text.contains(SHORTCODE) { Form::Shortcode } else { Form::Element };
+        let page = page_of(href.as_deref().unwrap_or_default());
+        let found = (form, page.to_string() + &element_address(&tag)?, tag.size());
+        element = tag;
+        found
     } else if let Some(tag) = find(&html, "iframe[src*='#/']") {
-        (tag.text("src").to_string(), tag.size())
-    } else if let Some(tag) = find(&html, "a[href*='#/']") {
-        (tag.text("href").to_string(), Size::default())
+        (Form::Iframe, tag.text("src").to_string(), tag.size())
+    } else if text.starts_with("[![") {
+        (Form::Markdown, href.unwrap_or_else(|| bare_address(text).into()), Size::default())
     } else {
-        (bare_address(text.trim()).to_string(), Size::default())
+        // A bare address says nothing about where the figure is to go.
+        (Form::Element, href.unwrap_or_else(|| bare_address(text).into()), Size::default())
     };
+    let (link, options) = link_and_options(&address, size, corrections)?;
+    let published = Published {
+        options,
+        form,
+        page: page_of(&address).into(),
+        poster: element.text("poster").into(),
+        has_moving_poster: element.get("poster-plays").is_some(),
+    };
+    Ok((link, published))
+}
+
+/// An address without its query and fragment.
+fn page_of(address: &str) -> &str {
+    address.split(['?', '#']).next().unwrap_or_default()
+}
+
+fn link_and_options(
+    address: &str,
+    size: Size,
+    corrections: fn(&str) -> usize,
+) -> Result<(Link, Options), String> {
     let (page, fragment) = address.split_once("#/").ok_or(NO_FIGURE)?;
     let (link, link_mistakes) = formats::links::read(fragment, corrections);
     let (frame, frame_mistakes) = frame::read(page.split_once('?').map_or("", |(_, query)| query));
@@ -59,7 +103,7 @@ pub fn read(
 
 /// Makes an element of a Hugo shortcode, and of an address that was copied from a page's source.
 fn as_html(text: &str) -> String {
-    let mut shortcodes = text.split("{{<").skip(1).map(str::trim_start);
+    let mut shortcodes = text.split(SHORTCODE).skip(1).map(str::trim_start);
     if let Some(shortcode) = shortcodes.find(|code| code.starts_with("moving-parts")) {
         format!("<{}", shortcode.replace('&', "&amp;"))
     } else if !text.contains(['<', '"']) && (text.contains("&amp;") || text.contains("&#")) {
@@ -135,7 +179,8 @@ mod tests {
     fn read_element(attributes: &[(&str, &str)]) -> Result<(Link, Options), String> {
         let tag =
             || Tag(attributes.iter().map(|&(name, value)| (name.into(), value.into())).collect());
-        read("", &|_, selector| (selector == "moving-parts").then(tag), |_| 0)
+        let found = read("", &|_, selector| (selector == "moving-parts").then(tag), |_| 0);
+        found.map(|(link, published)| (link, published.options))
     }
 
     #[test]

@@ -25,6 +25,8 @@ pub fn widths(most_width: Option<u32>) -> Vec<u32> {
 pub struct Placeholder {
     /// The poster's URL.
     pub poster: Option<String>,
+    /// Whether the poster plays the figure once.
+    pub is_moving: bool,
     /// The figure's height at each of its `widths`, in pixels. Empty if it has not been measured.
     pub heights: Vec<(u32, u32)>,
 }
@@ -46,10 +48,22 @@ impl Placeholder {
         format!("{tag}{}><a {href}>{content}", self.attributes(figure))
     }
 
+    /// Replaces the estimated height in the code of a plain iframe, which cannot grow, by the
+    /// greatest one that was measured.
+    pub fn fit_iframe(&self, code: String, figure: &Figure) -> String {
+        let measured = self.heights.iter().map(|(_, height)| *height).max();
+        let Some(height) = measured.filter(|_| figure.height.is_none()) else { return code };
+        let Some((before, rest)) = code.split_once(" height=\"") else { return code };
+        let after = rest.trim_start_matches(|letter: char| letter.is_ascii_digit());
+        format!("{before} height=\"{height}{after}")
+    }
+
     fn attributes(&self, figure: &Figure) -> String {
         let mut attributes = String::new();
         if let Some(poster) = &self.poster {
             attributes += &format!(" poster=\"{}\"", escape_attribute(poster));
+            // Hugo does not take parameters with and without a value in one call.
+            attributes += if self.is_moving { " poster-plays=\"true\"" } else { "" };
         }
         if figure.height.is_none() && !self.heights.is_empty() {
             let pairs: Vec<_> =
@@ -139,8 +153,8 @@ mod tests {
             parts: Show::USUAL,
             width: None,
         };
-        Placeholder { poster: poster.map(String::from), heights: vec![(360, 610), (720, 540)] }
-            .element(&figure)
+        let heights = vec![(360, 610), (720, 540)];
+        Placeholder { poster: poster.map(String::from), is_moving: false, heights }.element(&figure)
     }
 
     #[test]

@@ -104,6 +104,20 @@ fn control(control: &Control, run: &dyn Player) -> Html {
     }
 }
 
+/// The value that a control shows. `None` for a button or a text field.
+pub fn value_of(control: &Control, run: &dyn Player) -> Option<String> {
+    match control.input(run.schema()).ok()? {
+        Input::Slider { index, spec } => Some(spec.show(run.setting_value(index))),
+        Input::Stops(stops) => Some(stops.label(stops.own).into()),
+        Input::SheetNumber { name } => Some(SheetNumber::find(run, name).ok()?.value_in(run)),
+        Input::Choice { index, options, .. } => {
+            let chosen = options.into_iter().find(|(value, _)| *value == run.setting_value(index));
+            chosen.map(|(_, label)| label)
+        }
+        Input::Toggle { .. } | Input::Button { .. } | Input::Text { .. } | Input::Handles => None,
+    }
+}
+
 fn choice(spec: &SettingSpec, options: &[(i64, String)], chosen: i64) -> Html {
     let letters: usize = options.iter().map(|(_, label)| label.len()).sum();
     if letters > SHORT_CHOICES {

@@ -4,15 +4,38 @@
 
 use super::{Html, div, fragment, handle, tag};
 use draw::scale::Scale;
-use questions::{Chart, Level, Metric, Nature, Series};
+use questions::{Chart, Level, Metric, Nature, Point, Series};
 use sim::decimal::trimmed;
 
 /// How many characters of tick labels fit side by side, with their gaps.
 const TICK_LETTERS: usize = 44;
 const TICK_GAP: usize = 2;
 
+pub fn is_cost(series: &Series) -> bool {
+    series.metric.nature != Nature::Neutral
+}
+
 pub fn colour_class(series: &Series) -> &'static str {
-    if series.metric.nature == Nature::Neutral { "" } else { "cost" }
+    if is_cost(series) { "cost" } else { "" }
+}
+
+/// The sentence above a chart. `**` encloses its bold part.
+pub fn heading(chart: Option<&Chart>) -> String {
+    let Some(chart) = chart else { return "This chart does not apply to your settings.".into() };
+    let label = &chart.scale.label;
+    if !chart.is_complete() {
+        return format!("**{label}:** computing its effect…");
+    }
+    chart.sentence().unwrap_or_else(|| format!("What **{label}** changes"))
+}
+
+/// Keeps the results with these names, or all if it has none of them. The heading may rest on all
+/// results, so take it first.
+pub fn keep_results(chart: &mut Chart, names: &[String]) {
+    let is_named = |series: &Series| names.iter().any(|name| name == series.metric.name);
+    if chart.series.iter().any(is_named) {
+        chart.series.retain(is_named);
+    }
 }
 
 /// One small chart for each result, with a dot and its number at the stop `dot`.
@@ -62,6 +85,14 @@ impl Axis {
         if is_flat { 0.0 } else { self.0.share(value).max(0.0) }
     }
 
+    /// Whether the label of a horizontal line is at its start, and whether it is below the line. It
+    /// goes to the end where the curve is further away.
+    pub fn place_of_label(&self, value: f64, series: &Series) -> (bool, bool) {
+        let y = self.y(value);
+        let distance = |stop| series.mean(stop).map_or(0.0, |mean| (self.y(mean) - y).abs());
+        (distance(0) > distance(series.cells.len().saturating_sub(1)), y < 30.0)
+    }
+
     fn y(&self, value: f64) -> f64 {
         100.0 * (1.0 - self.share(value))
     }
@@ -97,16 +128,22 @@ fn curve(chart: &Chart, series: &Series, position: Option<usize>) -> Html {
         .child(handle::CURVE_PLOT.div().child(plot))
 }
 
-/// The line and its band. Both have a gap where a point has no value.
-fn paths(series: &Series, axis: &Axis) -> Html {
-    let stops = series.cells.len();
+/// The stretches of a curve, as stops with their points. It has a gap where a point has no value.
+pub fn pieces(series: &Series) -> Vec<Vec<(usize, Point)>> {
     let points: Vec<_> =
         series.cells.iter().enumerate().map(|(stop, cell)| Some((stop, cell.point()?))).collect();
+    let pieces = points.split(Option::is_none).filter(|piece| !piece.is_empty());
+    pieces.map(|piece| piece.iter().flatten().copied().collect()).collect()
+}
+
+/// The line and its band.
+fn paths(series: &Series, axis: &Axis) -> Html {
+    let stops = series.cells.len();
     let pair =
         |stop, value| [trimmed(x_of(stop, stops), 1), trimmed(axis.y(value), 1)].join(",") + " ";
     let mut canvas = tag("svg").attr("viewBox", "0 0 100 100").attr("preserveAspectRatio", "none");
-    for piece in points.split(Option::is_none).filter(|piece| !piece.is_empty()) {
-        let piece = piece.iter().flatten();
+    for piece in pieces(series) {
+        let piece = piece.iter();
         if !series.metric.band.is_empty() {
             let upper = piece.clone().map(|(stop, point)| pair(*stop, point.high));
             let lower = piece.clone().rev().map(|(stop, point)| pair(*stop, point.low));
@@ -134,12 +171,12 @@ fn label(text: &str, x: f64, y: f64) -> Html {
     tag("text").attr("x", &percent(x)).attr("y", &percent(y)).attr("text-anchor", anchor).text(text)
 }
 
-/// A horizontal reference line. Its label is at the end where the curve is further away.
+/// A horizontal reference line.
 fn level(Level { value, label: text }: Level, series: &Series, axis: &Axis) -> Html {
     let y = axis.y(value);
-    let distance = |stop| series.mean(stop).map_or(0.0, |mean| (axis.y(mean) - y).abs());
-    let x = if distance(0) > distance(series.cells.len().saturating_sub(1)) { 0.0 } else { 100.0 };
-    let shift = if y < 30.0 { "1.1em" } else { "-0.35em" };
+    let (is_at_start, is_below) = axis.place_of_label(value, series);
+    let x = if is_at_start { 0.0 } else { 100.0 };
+    let shift = if is_below { "1.1em" } else { "-0.35em" };
     fragment().child(line([0.0, y, 100.0, y])).child(label(text, x, y).attr("dy", shift))
 }
 
@@ -158,18 +195,22 @@ fn dot(series: &Series, axis: &Axis, position: usize) -> Html {
     fragment().child(line([x, y, x, 100.0]).class("stem")).child(circle)
 }
 
-/// Labels both ends, and as many stops at even distances as have room.
-fn ticks(chart: &Chart) -> Html {
+/// The index and the label of both ends, and of as many stops at even distances as have room.
+pub fn labelled_stops(chart: &Chart) -> impl Iterator<Item = (usize, &str)> {
     let stops = &chart.scale.stops;
     let last = stops.len().saturating_sub(1).max(1);
     let longest = stops.iter().map(|stop| stop.label.chars().count()).max().unwrap_or(0);
     // A label at an end reaches inwards by its whole width, and its neighbour by half.
     let stride = (last * (longest * 3 / 2 + TICK_GAP)).div_ceil(TICK_LETTERS);
-    let has_room = |index: usize| {
+    let has_room = move |index: usize| {
         index == 0 || index == last || (index.is_multiple_of(stride) && index + stride <= last)
     };
-    let labelled = stops.iter().enumerate().filter(|(index, _)| has_room(*index));
-    let labels = labelled.map(|(index, stop)| label(&stop.label, x_of(index, stops.len()), 80.0));
+    stops.iter().map(|stop| &*stop.label).enumerate().filter(move |(index, _)| has_room(*index))
+}
+
+fn ticks(chart: &Chart) -> Html {
+    let stops = chart.scale.stops.len();
+    let labels = labelled_stops(chart).map(|(index, text)| label(text, x_of(index, stops), 80.0));
     let name = tag("p").text(&chart.scale.label);
     div("curve-ticks").attr("aria-hidden", "true").child(tag("svg").children(labels)).child(name)
 }

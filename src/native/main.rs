@@ -7,6 +7,7 @@
 #[cfg(headline_only)]
 extern crate headline as moving_parts;
 
+mod animation;
 mod bench;
 mod exercises;
 mod explore;
@@ -25,6 +26,7 @@ mod tests;
 
 use moving_parts::article::Stills;
 use moving_parts::explainers::TOPICS;
+use moving_parts::export::figure::USUAL_WIDTH;
 use moving_parts::front;
 
 use std::io::{self, Write};
@@ -38,6 +40,7 @@ const USAGE: &str = "\
     | check [FILE]…\n\
     | questions FILE [NAME]…\n\
     | draw LINK WIDTHxHEIGHT[xTEXT] [stage|diagram|lanes] [PARTS]\n\
+    | animate LINK [WIDTH]\n\
     | thumbnail LINK LEFT,TOP,RIGHT,BOTTOM [PARTS]\n\
     | steps SLUG[/LESSON] WIDTHxHEIGHT[xTEXT] FOLDER | slides SLUG FOLDER";
 
@@ -75,6 +78,8 @@ fn run(words: &[&str]) -> io::Result<ExitCode> {
         ["draw", link, size, picture, parts @ ..] => {
             pictures::draw(link, size, picture, &parts.join(","))?
         }
+        ["animate", link] => animation::print(link, &USUAL_WIDTH.to_string())?,
+        ["animate", link, width] => animation::print(link, width)?,
         ["thumbnail", link, edges, parts @ ..] => {
             pictures::thumbnail(link, edges, &parts.join(","))?
         }

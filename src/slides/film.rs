@@ -2,7 +2,7 @@
 
 use super::PICTURE;
 use draw::scene::Scene;
-use explainer::{Entry, Player, Step, handout, snapshots};
+use explainer::{Entry, Parts, Player, Step, View, handout};
 use sim::Micros;
 
 /// An audience needs this long to find what moves.
@@ -116,5 +116,7 @@ pub fn asked_scene(entry: &Entry, step: &Step) -> Scene {
 
 fn scene(player: &mut dyn Player, step: &Step) -> Scene {
     handout::refine(player);
-    snapshots::of_step(player, step, PICTURE)
+    let parts = Parts::named(player.parts(), step.parts);
+    let view = View { follow: player.followed(), parts, is_export: true, ..PICTURE.view() };
+    handout::picture(player, step, &view)
 }

@@ -98,16 +98,6 @@ impl PageState {
         revision::stamped(link, self.entry.meta.corrections.len())
     }
 
-    /// The name, without an ending, of a file that shows the moment `at`.
-    pub fn file_stem(&self, at: sim::Micros) -> String {
-        let slug = self.entry.meta.slug;
-        if self.run().is_playable() {
-            format!("{slug}-{}", sim::time::label(at, self.pace()).replace(' ', ""))
-        } else {
-            slug.into()
-        }
-    }
-
     /// The URL of an author's own figure stays as they have written it, because it has their
     /// moment.
     pub fn writes_address(&self) -> bool {

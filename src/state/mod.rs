@@ -33,6 +33,7 @@ mod navigation;
 mod onward;
 mod open_work;
 mod opening;
+pub mod own_figure;
 mod place;
 mod playback;
 mod question;

@@ -3,7 +3,7 @@
 
 use super::PageState;
 use explainer::figure::readouts::{self, Reading};
-use explainer::{KeyResult, Step, handout};
+use explainer::{Entry, KeyResult, Player, Step, handout};
 
 /// A result of the author's run, without the actions that the figure never plays.
 #[derive(Clone)]
@@ -20,13 +20,28 @@ pub struct ShownResult {
     pub at_end: Option<Reading>,
 }
 
-impl PageState {
+impl ShownResult {
+    /// The text “in the end …”, with the final value. The unit is left out if the current value has
+    /// the same unit, so that the text fits a phone.
+    pub fn final_words(&self) -> String {
+        let Some(at_end) = &self.at_end else { return String::new() };
+        let unit = if at_end.unit == self.now.unit { "" } else { at_end.unit };
+        format!("in the end {}{} {unit}", before_arrow(at_end), at_end.value)
+    }
+}
+
+/// The text `12 → ` for a reading that is compared with an earlier value of 12; else nothing.
+pub fn before_arrow(reading: &Reading) -> String {
+    reading.before.as_ref().map_or(String::new(), |before| format!("{before} → "))
+}
+
+impl AuthorsResult {
     /// Leaves out the ids that the step's run lacks.
-    pub fn authors_results(&self, step: &Step, ids: &[String]) -> Vec<AuthorsResult> {
+    pub fn all(entry: &Entry, step: &Step, ids: &[String]) -> Vec<AuthorsResult> {
         if ids.is_empty() {
             return Vec::new();
         }
-        let run = handout::run(self.entry, step);
+        let run = handout::run(entry, step);
         let final_results = run.final_results();
         let with_end = |at_rest: KeyResult| {
             let at_end = final_results
@@ -39,6 +54,32 @@ impl PageState {
         ids.iter().filter_map(|id| readouts::find(&*run, id).ok()).map(with_end).collect()
     }
 
+    /// The result at the current time of a run that no reader has changed.
+    pub fn in_authors_run(&self, run: &dyn Player, is_at_rest: bool) -> ShownResult {
+        let mut shown =
+            self.among(&run.key_results(), std::slice::from_ref(&self.at_end), is_at_rest);
+        shown.now.before = None;
+        shown
+    }
+
+    /// The result among the `current` and the `final_results` of a run.
+    fn among(
+        &self,
+        current: &[KeyResult],
+        final_results: &[KeyResult],
+        is_at_rest: bool,
+    ) -> ShownResult {
+        let mut now = Reading::of(&self.at_rest, current);
+        let at_end = Reading::of(&self.at_end, final_results);
+        let is_final = now == at_end;
+        if !is_at_rest && !is_final {
+            now.before = None;
+        }
+        ShownResult { now, at_end: (is_at_rest && !is_final).then_some(at_end) }
+    }
+}
+
+impl PageState {
     /// One result for each of the author's. A reader's value is compared with the author's once the
     /// figure rests, or as soon as it is final.
     pub fn shown_results(&self, authors: &[AuthorsResult]) -> Vec<ShownResult> {
@@ -51,26 +92,12 @@ impl PageState {
             return authors.iter().map(unknown).collect();
         }
         let run = self.run();
-        let is_changed = self.lesson.attempt.is_some();
         let is_at_rest = self.is_at_end_of_step();
-        let current = run.key_results();
-        let final_results = if is_changed {
-            run.final_results()
-        } else {
-            authors.iter().map(|result| result.at_end.clone()).collect()
-        };
-        let shown = |authors: &AuthorsResult| {
-            let mut now = Reading::of(&authors.at_rest, &current);
-            let at_end = Reading::of(&authors.at_end, &final_results);
-            let is_final = now == at_end;
-            let is_comparable = is_changed && (is_at_rest || is_final);
-            if !is_comparable {
-                now.before = None;
-            }
-            let at_end = if is_at_rest && !is_final { Some(at_end) } else { None };
-            ShownResult { now, at_end }
-        };
-        authors.iter().map(shown).collect()
+        if self.lesson.attempt.is_none() {
+            return authors.iter().map(|result| result.in_authors_run(run, is_at_rest)).collect();
+        }
+        let (current, final_results) = (run.key_results(), run.final_results());
+        authors.iter().map(|result| result.among(&current, &final_results, is_at_rest)).collect()
     }
 }
 
@@ -85,7 +112,7 @@ mod tests {
         let mut state = open(fragment);
         let step = &*Box::leak(Box::new(Figure::default().step(state.run())));
         state.show_own_figure(step);
-        let authors = state.authors_results(step, &[id.into()]);
+        let authors = AuthorsResult::all(state.entry, step, &[id.into()]);
         state.pause_at(step.until);
         state.finish_work();
         (state, authors)

@@ -1,14 +1,12 @@
 //! Playing, pausing and stepping through a run.
 
 use super::hurry::Hurry;
-use super::{Changed, PageState, Tick};
+use super::{Changed, PageState, Tick, own_figure};
 use explainer::player::HistoryDirection;
 use sim::Micros;
 
 /// A lesson's step is played faster if it would take longer than this many seconds.
 const LONGEST_STEP: u64 = 15;
-/// An author has chosen a figure's length, so it may take longer.
-const LONGEST_FIGURE: u64 = 30;
 /// After a tab was in the background, the run must not jump: a frame counts for at most this many
 /// milliseconds.
 const LONGEST_FRAME_MS: f64 = 250.0;
@@ -73,7 +71,11 @@ impl PageState {
     pub fn play_step(&mut self, to: Micros) {
         let seconds = to.min(self.runs.end()).saturating_sub(self.runs.now()) / self.pace().max(1);
         // The speed is rounded up, because it is shown as a whole number.
-        let longest = if self.lesson.own_figure.is_some() { LONGEST_FIGURE } else { LONGEST_STEP };
+        let longest = if self.lesson.own_figure.is_some() {
+            own_figure::LONGEST_SECONDS
+        } else {
+            LONGEST_STEP
+        };
         let percent = seconds.div_ceil(longest) * 100;
         self.pause();
         if percent > self.playback.percent() && self.environment.allows_motion() {

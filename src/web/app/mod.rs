@@ -11,6 +11,7 @@ mod modules;
 mod opening;
 mod own_lesson;
 mod topic_page;
+mod unknown_topic;
 
 use crate::markup::handle;
 use crate::web::dom::owned::listen;
@@ -164,6 +165,9 @@ fn screen(mut link: Link, bad: Vec<Complaint>, open_page: OpenPage) -> AnyView {
         EXAM | HOMEWORK => view! { <ExamScreen link bad /> }.into_any(),
         course::SLUG | writing::SLUG | work::SLUG => view! { <CourseScreen link bad /> }.into_any(),
         "" => view! { <FrontScreen name=FRONT bad /> }.into_any(),
+        unknown if frame::embedded() => {
+            view! { <unknown_topic::UnknownTopic slug=unknown.into() /> }.into_any()
+        }
         unknown => {
             let bad = vec![Complaint::new(link::shorten(unknown), link::NO_SUCH_SUBJECT)];
             view! { <FrontScreen name=FRONT bad /> }.into_any()

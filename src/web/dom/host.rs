@@ -51,9 +51,8 @@ pub fn take_look(call: &JsValue) {
     frame::set_look(&format!("theme={}&accent={}", encoded("theme"), encoded("accent")));
 }
 
-/// Passes the host's calls to `receive`. Also reports clicks and the Escape key to the host, which
-/// may then take the keyboard focus back.
-pub fn listen(host: &Window, receive: impl Fn(JsValue) + 'static) {
+/// Passes the host's calls to `receive`.
+pub fn on_call(host: &Window, receive: impl Fn(JsValue) + 'static) {
     let Some(window) = web_sys::window() else { return };
     // Messages from sibling frames are ignored. This window is a valid sender, because the script
     // of a saved figure may make calls on behalf of the host.
@@ -65,6 +64,11 @@ pub fn listen(host: &Window, receive: impl Fn(JsValue) + 'static) {
             receive(event.data());
         }
     }));
+}
+
+/// Reports clicks and the Escape key to the host, which may then take the keyboard focus back.
+pub fn report_input(host: &Window) {
+    let Some(window) = web_sys::window() else { return };
     let click_host = host.clone();
     keep(EventListener::new(&window, "click", move |_| {
         if !browser::is_typing() {

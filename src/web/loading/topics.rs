@@ -68,6 +68,16 @@ impl Card {
         Some(entry)
     }
 
+    /// Loads the lessons, and the archive if the chart with this name is not among theirs. `None`
+    /// if a file is missing.
+    pub async fn load_with_chart(&self, name: &str) -> Option<()> {
+        let entry = self.load_with_lessons().await?;
+        if questions::charts(questions::of(entry)).all(|(chart, ..)| chart != name) {
+            self.load_archive().await?;
+        }
+        Some(())
+    }
+
     /// Loads the topic's archive, if it has one. Call it after `load_with_lessons`, and only when a
     /// reference misses. `None` if a file is missing.
     pub async fn load_archive(&self) -> Option<()> {

@@ -142,6 +142,7 @@ impl Run {
             text: text as f32,
             parts: Parts::of_bits(parts as u32),
             gutters: (left >= 0.0).then_some(gutters),
+            is_printed: false,
         };
 
         // Each run has two pictures, and each picture a width and a height.

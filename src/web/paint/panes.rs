@@ -6,10 +6,11 @@
 use super::cover::Cover;
 use super::painter::Painter;
 use draw::change;
-use draw::scene::{Scene, Subject};
+use draw::scene::{Layer, Scene, Subject};
 use draw::theme::Theme;
 use explainer::{Camera, Drag, Gutters, Parts, Player, View};
 use sim::Micros;
+use std::rc::Rc;
 
 /// Milliseconds between two frames while nothing in the pictures moves.
 pub const IDLE_MS: u32 = 100;
@@ -80,6 +81,7 @@ pub struct Look {
     /// its time axis.
     pub gutters: Option<Gutters>,
     pub camera: Option<Camera>,
+    pub is_printed: bool,
 }
 
 impl Default for Look {
@@ -91,6 +93,7 @@ impl Default for Look {
             parts: Parts::NONE,
             gutters: None,
             camera: None,
+            is_printed: false,
         }
     }
 }
@@ -135,7 +138,13 @@ impl Pane {
     }
 
     /// Replaces the scene, and paints what differs from the previous one.
-    fn show(&mut self, scene: Scene, look: &Look, time: f64) {
+    fn show(&mut self, mut scene: Scene, look: &Look, time: f64) {
+        if look.is_printed {
+            // Chromium prints a cleared canvas as white, which would hide the canvas below it.
+            let mut base = Rc::unwrap_or_clone(std::mem::take(&mut scene.base));
+            base.items.append(&mut scene.live.items);
+            scene.live = Layer { revision: 0, cloud: base.cloud.or(scene.live.cloud), ..base };
+        }
         let resized = (self.scene.width, self.scene.height) != (scene.width, scene.height);
         if self.fixed && self.scene.width > 0.0 && resized {
             self.outgrown = true;
@@ -181,6 +190,7 @@ pub fn paint(
             camera: look.camera,
             text: look.text,
             parts: look.parts,
+            is_export: look.is_printed,
             end,
             ..View::sized(pane.width, pane.height)
         };

@@ -8,7 +8,7 @@
 
 use super::worker_painting::WorkerPainting;
 use super::{Host, PageContext, PageState, PaneKind, Side, frames};
-use crate::export::NamedRun;
+use crate::export::{NamedRun, Shown};
 use crate::state::{Changed, Changes, Tick};
 use crate::web::dom::{browser, site};
 use crate::web::paint::painter::Painter;
@@ -152,6 +152,7 @@ impl Pictures {
                 parts: state.parts(),
                 gutters: browser::gutters(),
                 camera: page.layout.camera.get_untracked(),
+                is_printed: browser::printing(),
             };
             painting.paint_all(state);
         });
@@ -201,13 +202,20 @@ impl Pictures {
     pub fn draw_runs<T>(&self, draw: impl FnOnce(&mut [NamedRun]) -> T) -> Option<T> {
         self.page.borrow_mut(|state, _| {
             let titles = state.run_titles();
-            let mut runs: Vec<_> = titles
-                .iter()
-                .zip(state.runs.iter_mut())
-                .map(|(name, run)| NamedRun { name, player: &mut **run })
-                .collect();
-            draw(&mut runs)
+            draw(&mut NamedRun::all(&titles, state.runs.iter_mut()))
         })
+    }
+
+    /// Which pictures the page shows.
+    pub fn shown(&self) -> Shown {
+        let laid_out = self.page.borrow(|_, devices| {
+            devices.painting.panes[Side::First as usize].each_ref().map(Pane::is_laid_out)
+        });
+        match laid_out {
+            Some([true, true]) => Shown::Both,
+            Some([false, true]) => Shown::Diagram,
+            _ => Shown::Stage,
+        }
     }
 
     /// The width of the pictures on the page and the height of the tallest, in CSS pixels.

@@ -5,6 +5,7 @@
 
 use super::overlays::Overlays;
 use super::pointer::PointerOverlay;
+use crate::state::own_figure;
 use crate::web::dom::observers::on_screen;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::{browser, frame};
@@ -102,14 +103,13 @@ fn PictureFrame(class: &'static str, children: Children) -> impl IntoView {
 /// resulting height is clamped to `HEIGHTS`, in pixels.
 const HEIGHT_SHARE: f32 = 0.6;
 const HEIGHTS: (f32, f32) = (300.0, 560.0);
-/// An author's own figure has about the same height at every width, so that it fits a plain iframe.
-const OWN_FIGURE_HEIGHTS: (f32, f32) = (380.0, 440.0);
 
 /// The height of a picture that does not fill a given place.
 fn natural_height(page: PageContext, fit: Fit, width: f32) -> f32 {
-    let (least, most) = if page.with_untracked(|state| state.lesson.own_figure).is_some() {
-        OWN_FIGURE_HEIGHTS
-    } else if fit == Fit::Pair && browser::is_narrow() {
+    if page.with_untracked(|state| state.lesson.own_figure).is_some() {
+        return own_figure::picture_height(width);
+    }
+    let (least, most) = if fit == Fit::Pair && browser::is_narrow() {
         // On a phone, the two pictures of a pair are stacked, so each stays low.
         let (least, _) = HEIGHTS;
         (least, least)

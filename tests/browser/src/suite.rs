@@ -52,6 +52,7 @@ const QUICK: &[&str] = &[
     "embed::a_plain_iframe_reports_its_height",
     "embed::steps_are_chosen_in_share",
     "export::a_picture_has_the_size_that_was_chosen",
+    "figure_files::an_animated_svg_plays_in_an_image_and_rests",
     // Teaching
     "class::a_slide_clicker_drives_the_presentation",
     "own_lessons::a_lesson_is_written_beside_the_picture",

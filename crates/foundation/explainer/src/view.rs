@@ -87,6 +87,9 @@ pub struct View {
     /// other pictures. An axis from 0 to `end` between them lines up with the play bar, and then
     /// needs no labels or playhead.
     pub gutters: Option<Gutters>,
+    /// Whether the picture goes into a file. It then has no buttons, and no animation that only
+    /// shows that the page is alive.
+    pub is_export: bool,
 }
 
 impl View {
@@ -103,6 +106,7 @@ impl View {
             note: NotePlace::Inside,
             end: 0,
             gutters: None,
+            is_export: false,
         }
     }
     /// The element to highlight: `focus` if set, otherwise `follow`.

@@ -24,9 +24,14 @@ impl Sketch {
     }
 
     /// Draws a component's name on a button that opens `link`, such as `#/cache?size=20`, and
-    /// returns its area. The explainer must list the same link as `related`. Labels avoid it.
+    /// returns its area. The explainer must list the same link as `related`. Labels avoid it. A
+    /// picture without buttons has the name alone.
     pub fn link_button(&mut self, left: Point, name: &str, link: &str) -> Area {
         let area = self.link_button_area(left, name);
+        if !self.has_buttons {
+            self.label(Text::name(name).small().important().on_patch(), Place::inside(area));
+            return area;
+        }
         let (icon, rest) = area.split_left(SIGN_WIDTH * self.em);
         let (words, chevron) = rest.split_right(CHEVRON_WIDTH * self.em);
 

@@ -68,6 +68,9 @@ pub struct Sketch {
     pub em: f32,
     pub size: Size,
     pub space: Space,
+    /// Whether somebody can press the picture. In a file nobody can, so leave out each shape that
+    /// is only a button or a handle.
+    pub has_buttons: bool,
     frame: Area,
     /// The subject that the reader points at or follows.
     lit: Option<Subject>,
@@ -92,6 +95,7 @@ impl Sketch {
             em: view.text,
             size: Size::of(view),
             space: Space::of(view),
+            has_buttons: !view.is_export,
             frame: Area { x: 0.0, y: 0.0, w: view.width, h: view.height },
             lit: view.lit(),
             hides_note: view.parts.hides_note(),

@@ -268,6 +268,9 @@ impl Block {
 
 /// A small round button that opens `link`, for the corner of a part.
 pub fn link_badge(sketch: &mut Sketch, centre: Point, name: &str, link: &str) {
+    if !sketch.has_buttons {
+        return;
+    }
     let radius = LINK_BADGE_RADIUS * sketch.em;
     let badge = sketch.inside(Area::of_disc(centre, radius));
     sketch.circle(

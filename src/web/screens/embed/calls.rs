@@ -7,11 +7,9 @@
 use super::events::state_detail;
 use crate::web::dom::browser::{self, field};
 use crate::web::dom::frame::shows;
-use crate::web::dom::host::{self, send_event};
-use crate::web::dom::hosting;
+use crate::web::dom::{host, hosting};
 use crate::web::loading::topics;
 use crate::web::state::{PageContext, PageState, Place};
-use crate::web::tools::export;
 use explainer::StepName;
 use explainer::lesson::archive;
 use explainer::player::HistoryDirection;
@@ -29,7 +27,7 @@ pub fn listen(page: PageContext, host: &Window) {
     let queue =
         Rc::new(RequestQueue { page, pending: RefCell::default(), applied: Cell::new(0.0) });
     let inbox = Rc::new(Inbox { queue, host: host.clone(), held_back: RefCell::default() });
-    host::listen(host, move |message| inbox.receive(message));
+    host::on_call(host, move |message| inbox.receive(message));
 }
 
 /// Passes the host's messages on, in their order. A plain figure has no lessons, so a call of
@@ -110,12 +108,7 @@ fn handle_message(queue: &Rc<RequestQueue>, host: &Window, data: &JsValue) {
             _ => {}
         },
         "state" => host::send_state(host, data, state_detail(page)),
-        "pictures" => {
-            let host = host.clone();
-            spawn_local(async move {
-                send_event(&host, "pictures", export::poster_pictures(page).await)
-            });
-        }
+        "pictures" => super::send_pictures(page, host, None),
         "look" => {
             host::take_look(data);
             page.pictures().refresh();

@@ -7,6 +7,7 @@ mod events;
 pub mod optional;
 pub mod own_figure;
 
+use crate::state::own_figure::Times;
 use crate::web::dom::frame::{self, shows};
 use crate::web::dom::host::{self, send_event};
 use crate::web::dom::observers::Target;
@@ -14,6 +15,7 @@ use crate::web::dom::remount::Remount;
 use crate::web::dom::{browser, site};
 use crate::web::state::{PageContext, use_page};
 use crate::web::tools::dialogs::LazyDialogs;
+use crate::web::tools::export;
 use crate::web::widgets::authorship::AuthorshipNotice;
 use crate::web::widgets::calculator::CalculatorEditor;
 use crate::web::widgets::card::RunCard;
@@ -21,8 +23,10 @@ use crate::web::widgets::charts::Charts;
 use crate::web::widgets::keys;
 use crate::web::widgets::notes::{EarlierModel, Notes};
 use leptos::prelude::*;
+use leptos::task::spawn_local;
 use link::frame::Show;
 use optional::{OptionalPart, Part};
+use web_sys::Window;
 
 #[component]
 pub fn Figure() -> impl IntoView {
@@ -60,9 +64,18 @@ fn start(page: PageContext, main: impl Target) {
     if let Some(host) = host::window() {
         send_event(&host, "ready", events::state_detail(page));
         calls::listen(page, &host);
+        host::report_input(&host);
         events::report_changes(page, host.clone());
         host::report_height(main, host, move || page.pictures().paint());
     }
+}
+
+/// Sends the host the pictures for a poster. With `times`, they play these once.
+fn send_pictures(page: PageContext, host: &Window, times: Option<Times>) {
+    let host = host.clone();
+    spawn_local(async move {
+        send_event(&host, "pictures", export::poster_pictures(page, times).await);
+    });
 }
 
 /// A lesson's step with its text, or the picture with the rows that the host page has asked for.

@@ -6,12 +6,14 @@
 
 use crate::markup::run_marks::Described;
 use crate::markup::{self, handle, prompts, top_bar};
-use crate::state::readouts::{AuthorsResult, ShownResult};
+use crate::state::own_figure::Times;
+use crate::state::readouts::{AuthorsResult, before_arrow};
+use crate::web::dom::browser::field;
 use crate::web::dom::markup::markup;
 use crate::web::dom::site::SiteLink;
 use crate::web::dom::{frame, host};
 use crate::web::paint::canvas::Fit;
-use crate::web::state::use_page;
+use crate::web::state::{PageContext, use_page};
 use crate::web::widgets::authorship::AuthorshipNotice;
 use crate::web::widgets::caption::Announcer;
 use crate::web::widgets::computing::Computing;
@@ -21,8 +23,7 @@ use crate::web::widgets::run_marks::MarkAnnouncer;
 use crate::web::widgets::stage::StepPicture;
 use crate::web::widgets::{controls, keys, transport};
 use explainer::Step;
-use explainer::figure::readouts::Reading;
-use explainer::figure::{Figure, Opens};
+use explainer::figure::Figure;
 use explainer::words::capitalised;
 use leptos::prelude::*;
 use leptos::{ev, html};
@@ -42,14 +43,11 @@ pub fn OwnFigure() -> impl IntoView {
         step
     })?;
     keys::follow_window(page);
-    // The time at which the figure is first shown.
-    let opening = if figure.opens == Opens::Start {
-        step.link().at.unwrap_or(0)
-    } else {
-        page.with_untracked(|state| state.runs.now())
-    };
-    let results = page.with_untracked(|state| state.authors_results(step, &figure.readouts));
+    let times = page.with_untracked(|state| Times::of(&figure, step, state.run()));
+    let opening = times.opening;
+    let results = AuthorsResult::all(page.entry()?, step, &figure.readouts);
     page.update(|state| state.pause_at(opening));
+    follow_poster(page, times);
 
     let main = NodeRef::<html::Main>::new();
     let has_caption = !figure.caption.is_empty();
@@ -89,6 +87,21 @@ pub fn OwnFigure() -> impl IntoView {
     Some(view)
 }
 
+/// Lets the host say for how long its poster has played, and ask for the pictures of a new one.
+fn follow_poster(page: PageContext, times: Times) {
+    let Some(host) = host::window() else { return };
+    host::on_call(&host.clone(), move |message| {
+        match field(&message, "call").as_string().as_deref() {
+            Some("take-over") => {
+                let seconds = field(&message, "seconds").as_f64().unwrap_or(0.0);
+                page.update(|state| state.take_over_from_poster(times, seconds));
+            }
+            Some("moving-pictures") => super::send_pictures(page, &host, Some(times)),
+            _ => {}
+        }
+    });
+}
+
 /// The numbers that the author has chosen. Each shows its name, its current value and unit, and its
 /// value at the end of the run.
 #[component]
@@ -109,7 +122,7 @@ fn Readouts(results: Vec<AuthorsResult>) -> impl IntoView {
                 <span prop:textContent=move || before_arrow(&shown.get().now) />
                 <b prop:textContent=move || shown.get().now.value />
                 <small prop:textContent=move || format!(" {}", shown.get().now.unit) />
-                <small class="own-figure-final" prop:textContent=move || final_words(shown.get()) />
+                <small class="own-figure-final" prop:textContent=move || shown.get().final_words() />
             </p>
         }
     };
@@ -120,19 +133,6 @@ fn Readouts(results: Vec<AuthorsResult>) -> impl IntoView {
             {names.into_iter().enumerate().map(readout).collect_view()}
         </div>
     })
-}
-
-/// The text `12 → ` for a reading that is compared with an earlier value of 12; else nothing.
-fn before_arrow(reading: &Reading) -> String {
-    reading.before.as_ref().map_or(String::new(), |before| format!("{before} → "))
-}
-
-/// The text “in the end …”, with a readout's final value. The unit is left out if the current value
-/// has the same unit, so that the text fits a phone.
-fn final_words(ShownResult { now, at_end }: ShownResult) -> String {
-    let Some(at_end) = at_end else { return String::new() };
-    let unit = if at_end.unit == now.unit { "" } else { at_end.unit };
-    format!("in the end {}{} {unit}", before_arrow(&at_end), at_end.value)
 }
 
 /// The play button and the author's controls.

@@ -16,7 +16,8 @@ pub fn serve_host(page: NodeRef<html::Div>) {
     let Some(window) = host::window() else { return };
     host::send_event(&window, "ready", state());
     host::report_height(page, window.clone(), || {});
-    host::listen(&window.clone(), move |message| {
+    host::report_input(&window);
+    host::on_call(&window.clone(), move |message| {
         match field(&message, "call").as_string().as_deref() {
             Some("state") => host::send_state(&window, &message, state()),
             Some("look") => {

@@ -1,6 +1,6 @@
-//! The tab of the export panel that makes a film: a GIF or a video of a run or a lesson. Whenever
-//! an option changes, the film is planned, which gives its length and size before the user makes
-//! it.
+//! The tab of the export panel that makes a film: a GIF, an animated SVG or a video of a run or a
+//! lesson. Whenever an option changes, the film is planned, which gives its length and size before
+//! the user makes it.
 
 use super::fields::{Checkbox, ColoursField, ListField};
 use super::film::{self, Film, FilmError, FilmRequest, Kind, Plan};
@@ -86,7 +86,7 @@ fn FilmFields() -> impl IntoView {
                 options=options_of(&SPEEDS)
                 field=|choices| &mut choices.speed_percent
             />
-            <ColoursField />
+            <ColoursField attr:hidden=move || export.choices.get().film_kind == Kind::Svg />
         </div>
         <div class="fields">
             <Checkbox label=CAPTION field=|choices| &mut choices.has_caption />
@@ -113,7 +113,11 @@ fn TimeField(label: &'static str, field: Field<String>) -> impl IntoView {
 }
 
 fn kinds() -> Vec<(Kind, String)> {
-    let mut kinds = options_of(&[(Kind::GIF, "GIF"), (Kind::SMOOTH_GIF, "GIF, smoother")]);
+    let mut kinds = options_of(&[
+        (Kind::GIF, "GIF"),
+        (Kind::SMOOTH_GIF, "GIF, smoother"),
+        (Kind::Svg, "Animated SVG"),
+    ]);
     if let Some((_, extension)) = film::video_kind() {
         let name = if extension == "webm" { "Video (WebM)" } else { "Video (MP4)" };
         kinds.push((Kind::Video, name.to_string()));
@@ -249,6 +253,9 @@ fn describe(plan: &Plan) -> String {
                  as the film."
             )
         }
+        Kind::Svg => format!(
+            "{seconds} seconds, {width} × {height}. It is light or dark, as each reader prefers."
+        ),
         Kind::Gif(_) => {
             let warning = gif_warning(plan.pictures(), plan.bytes as u64);
             format!(

@@ -13,7 +13,9 @@ mod poster_pictures;
 mod range;
 mod readouts_tab;
 mod state;
+mod subject;
 
+use crate::state::own_figure::Times;
 use crate::web::dom::hosting;
 use crate::web::loading::Lazy;
 use crate::web::state::PageContext;
@@ -39,7 +41,7 @@ type ResultText = Pin<Box<dyn Future<Output = String>>>;
 struct ExportModule {
     panel: fn(Option<Tab>) -> AnyView,
     save_moment: fn(PageContext, String) -> ResultText,
-    poster_pictures: fn(PageContext) -> JsValue,
+    poster_pictures: fn(PageContext, Option<Times>) -> JsValue,
 }
 
 #[wasm_split(export, fallible)]
@@ -59,9 +61,10 @@ pub async fn save_moment(page: PageContext, name: String) -> String {
     }
 }
 
-/// The page's pictures as SVG, for its poster; `null` if the code cannot be loaded.
-pub async fn poster_pictures(page: PageContext) -> JsValue {
-    export_module().await.map_or(JsValue::NULL, |module| (module.poster_pictures)(page))
+/// The page's pictures as SVG, for its poster; `null` if the code cannot be loaded. With
+/// `times`, they play these once.
+pub async fn poster_pictures(page: PageContext, times: Option<Times>) -> JsValue {
+    export_module().await.map_or(JsValue::NULL, |module| (module.poster_pictures)(page, times))
 }
 
 #[component]

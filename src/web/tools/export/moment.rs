@@ -2,39 +2,59 @@
 
 use super::hidden_canvas::HiddenCanvas;
 use super::state::download_status;
-use crate::export::{self, PictureOptions};
+use super::subject;
+use crate::export::figure::USUAL_WIDTH;
+use crate::export::{self, NamedRun, PictureOptions, Subject};
 use crate::web::dom::browser;
 use crate::web::state::PageContext;
 use draw::sheet::Sheet;
 use draw::theme::Theme;
+use explainer::handout;
 use web_sys::Blob;
 
 /// Saves the current frame as a PNG at twice its on-screen size, and returns a status message.
 pub async fn save_moment(page: PageContext, name: String) -> String {
-    let Some(sheet) = draw(page, None, Vec::new()) else { return String::new() };
+    let sheet = match draw(page, None, Vec::new()).await {
+        Ok(sheet) => sheet,
+        Err(why) => return why,
+    };
     let blob = png(&at_double_resolution(sheet), browser::theme()).await;
     download_status(&name, blob.is_some_and(|blob| browser::save_file(&name, &blob)))
 }
 
-/// Lays out the current frame at a `(width, height)`, or else at its size on the page.
-pub fn draw(page: PageContext, size: Option<(u32, u32)>, caption: Vec<String>) -> Option<Sheet> {
+/// Lays out the current frame at a `(width, height)`, or else at its size on the page. A figure's
+/// frame is the one with which it opens. The error is a message for the user.
+pub async fn draw(
+    page: PageContext,
+    size: Option<(u32, u32)>,
+    caption: Vec<String>,
+) -> Result<Sheet, String> {
     let (width_on_page, room) = page.pictures().size();
+    let subject = subject::of(page, room).await?;
     let (width, height) = size.unzip();
-    let width = width.unwrap_or(width_on_page.round() as u32);
-    let options = PictureOptions {
-        width,
+    let options = |usual_width| PictureOptions {
+        subject: subject.clone(),
+        width: width.unwrap_or(usual_width),
         height,
-        room,
-        parts: page.parts(),
-        diagram: None,
-        caption,
+        caption: caption.clone(),
         plain: size.is_none(),
     };
+    if let Subject::Figure(figure) = &subject {
+        let (names, mut copies) =
+            page.with_untracked(|state| (state.run_titles(), state.runs.copies()));
+        for run in &mut copies {
+            run.seek(figure.times.opening);
+            handout::refine(&mut **run);
+        }
+        return Ok(export::sheet(&mut NamedRun::all(&names, &mut copies), &options(USUAL_WIDTH)));
+    }
+
+    let options = options(width_on_page.round() as u32);
     let sheet = page.pictures().draw_runs(|runs| export::sheet(runs, &options));
     // Drawing the export overwrote the run's cached layout. Repainting restores the on-screen
     // layout.
     page.pictures().paint();
-    sheet
+    sheet.ok_or_else(String::new)
 }
 
 /// The same picture with twice as many pixels in each direction.

@@ -2,8 +2,8 @@
 
 use super::clipboard;
 use super::fields::{Checkbox, ColoursField, ListField};
-use super::moment;
 use super::state::{Choices, Export, Field, PictureSize, download_status, use_export};
+use super::{moment, subject};
 use crate::export::{LEAST, MOST};
 use crate::web::dom::browser;
 use crate::web::state::PageState;
@@ -85,10 +85,11 @@ fn parse_pixels(text: &str) -> Option<u32> {
 fn caption_lines(state: &PageState, address: String) -> Vec<String> {
     let moment = time::label(state.runs.now(), state.pace());
     let source = if state.run().is_playable() { format!("{moment} · {address}") } else { address };
-    vec![state.run().meta().question.into(), source]
+    vec![subject::question(state).into(), source]
 }
 
-fn draw_as_chosen(export: Export, choices: &Choices) -> Option<Sheet> {
+/// `None` if it cannot be drawn. The status line then says why.
+async fn draw_as_chosen(export: Export, choices: &Choices) -> Option<Sheet> {
     let size = match choices.picture_size {
         PictureSize::AsOnPage => None,
         PictureSize::Fixed(width, height) => Some((width, height)),
@@ -100,25 +101,29 @@ fn draw_as_chosen(export: Export, choices: &Choices) -> Option<Sheet> {
     } else {
         Vec::new()
     };
-    moment::draw(export.page, size, caption)
+    export.say("Drawing…");
+    moment::draw(export.page, size, caption).await.inspect_err(|why| export.say(why)).ok()
 }
 
 fn save_svg(export: Export) {
     let choices = export.choices.get_untracked();
-    let Some(sheet) = draw_as_chosen(export, &choices) else { return };
     let title = export.page.with_untracked(|state| state.run().meta().title);
-    export.save_text(".svg", "image/svg+xml", &draw::svg::sheet(&sheet, choices.theme, title));
+    spawn_local(async move {
+        let Some(sheet) = draw_as_chosen(export, &choices).await else { return };
+        export.save_text(".svg", "image/svg+xml", &draw::svg::sheet(&sheet, choices.theme, title));
+    });
 }
 
-fn draw_for_png(export: Export, choices: &Choices) -> Option<Sheet> {
-    let sheet = draw_as_chosen(export, choices)?;
+async fn draw_for_png(export: Export, choices: &Choices) -> Option<Sheet> {
+    let sheet = draw_as_chosen(export, choices).await?;
     Some(if choices.is_twice_as_sharp { moment::at_double_resolution(sheet) } else { sheet })
 }
 
 fn copy_png(export: Export) {
     let choices = export.choices.get_untracked();
-    let Some(sheet) = draw_for_png(export, &choices) else { return };
-    let copying = clipboard::copy_png(async move { moment::png(&sheet, choices.theme).await });
+    let copying = clipboard::copy_png(async move {
+        moment::png(&draw_for_png(export, &choices).await?, choices.theme).await
+    });
     spawn_local(async move {
         export.say(if copying.await {
             "The picture is copied."
@@ -130,10 +135,10 @@ fn copy_png(export: Export) {
 
 fn save_png(export: Export) {
     let choices = export.choices.get_untracked();
-    let Some(sheet) = draw_for_png(export, &choices) else { return };
     let name = export.file_name(".png");
     // The file is saved even if the dialog closes meanwhile.
     spawn_local(async move {
+        let Some(sheet) = draw_for_png(export, &choices).await else { return };
         let status = match moment::png(&sheet, choices.theme).await {
             Some(blob) => download_status(&name, browser::save_file(&name, &blob)),
             None => format!(

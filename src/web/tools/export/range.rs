@@ -2,17 +2,26 @@
 
 use super::film::Span;
 use crate::export::film::parse_time_range;
+use crate::state::own_figure::Times;
 use crate::web::state::{PageState, Place};
 use explainer::Step;
+use explainer::figure::Figure;
 use sim::time;
 
-/// The default start and end time of a film: the current lesson step's range, or else the whole
-/// run.
+/// The times of the figure that the page's link describes.
+fn figure_times(state: &PageState) -> Option<Times> {
+    let figure = Figure::of(&state.link())?;
+    Some(Times::of(&figure, &figure.step(state.run()), state.run()))
+}
+
+/// The default start and end time of a film: the range of the figure or of the current lesson step,
+/// or else the whole run.
 pub fn default_range(state: &PageState) -> [String; 2] {
     let end = state.runs.end();
     let range_of = |step: &Step| [step.link().at.unwrap_or(0).min(end), step.end().min(end)];
-    let range =
-        state.lesson.step().map(range_of).filter(|[from, to]| from < to).unwrap_or([0, end]);
+    let of_figure = figure_times(state).map(|times| [times.from, times.to]);
+    let range = of_figure.or(state.lesson.step().map(range_of));
+    let range = range.filter(|[from, to]| from < to).unwrap_or([0, end]);
     range.map(|at| time::label(at, state.pace()))
 }
 
@@ -24,6 +33,10 @@ pub fn spans(state: &PageState, typed_range: &[String; 2]) -> Vec<(String, Resul
     let pace = state.pace();
     let at = |moment| time::label(moment, pace);
     let mut spans = Vec::new();
+    if let Some(times) = figure_times(state) {
+        let label = format!("The figure, {} to {}", at(times.from), at(times.to));
+        spans.push((label, Span::Figure(times)));
+    }
     if let Some((Place { lesson, .. }, step)) = state.lesson.place.zip(state.lesson.step()) {
         spans.push(("This step".to_string(), Span::Step(step)));
         spans.push((

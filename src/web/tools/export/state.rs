@@ -2,12 +2,14 @@
 
 use super::film::Kind;
 use super::range;
+use crate::export::file_name;
 use crate::learning::speaker_notes::link_for_students;
 use crate::web::dom::signal::State;
 use crate::web::dom::{browser, frame};
-use crate::web::state::PageContext;
+use crate::web::state::{PageContext, PageState};
 use draw::theme::Theme;
 use leptos::prelude::*;
+use link::Link;
 
 #[derive(Clone, Copy, PartialEq)]
 pub enum PictureSize {
@@ -90,7 +92,8 @@ impl Export {
 
     /// `suffix` includes the file's extension.
     pub fn file_name(self, suffix: &str) -> String {
-        self.page.with_untracked(|state| state.file_stem(state.runs.now())) + suffix
+        let link = |state: &PageState| Link { at: Some(state.runs.now()), ..state.run().link() };
+        self.page.with_untracked(|state| file_name::stem(&link(state), state.run())) + suffix
     }
 
     pub fn save_text(self, suffix: &str, mime_type: &str, text: &str) {

@@ -38,11 +38,7 @@ fn figure_chart_module() -> Result<LoadNamed, SplitLoaderError> {
 }
 
 async fn load_named(topic: &str, name: String) -> Result<BuildNamed, Missing> {
-    let card = topics::find(topic).ok_or(Missing)?;
-    let entry = card.load_with_lessons().await.ok_or(Missing)?;
-    if questions::charts(questions::of(entry)).all(|(chart, ..)| chart != name) {
-        card.load_archive().await.ok_or(Missing)?;
-    }
+    topics::find(topic).ok_or(Missing)?.load_with_chart(&name).await.ok_or(Missing)?;
     Ok(|(name, results)| view! { <panel::NamedPanel name results /> }.into_any())
 }
 

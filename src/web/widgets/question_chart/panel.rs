@@ -8,7 +8,8 @@ use super::Charted;
 use super::computation::Computation;
 use super::dragging::drag_dot;
 use super::rows::Rows;
-use crate::markup::question_chart::curves;
+use crate::markup::question_chart::{self, curves};
+use crate::state::own_figure::chart_named;
 use crate::web::dom::markup::markup;
 use crate::web::dom::owned::effect;
 use crate::web::dom::remount::Remount;
@@ -26,10 +27,9 @@ const OUTSIDE_CHART_NOTE: &str =
 pub fn NamedPanel(name: String, mut results: Vec<String>) -> impl IntoView {
     let page = use_page();
     let entry = page.entry()?;
-    let live_charts = || questions::charts(questions::of(entry));
-    let mut charts = live_charts().chain(questions::charts(questions::archived(entry)));
-    let Some((_, question, setting)) = charts.find(|(chart, ..)| *chart == name) else {
-        let names: Vec<String> = live_charts().map(|(chart, ..)| chart).collect();
+    let Some((question, setting)) = chart_named(entry, &name) else {
+        let charts = questions::charts(questions::of(entry));
+        let names: Vec<String> = charts.map(|(chart, ..)| chart).collect();
         let part = format!("{CHART_KEY}={}", link::shorten(&name));
         let why = format!("this topic’s charts are: {}", names.join(", "));
         page.update(|state| state.messages.say(&part, &why));
@@ -70,12 +70,9 @@ pub fn Panel(
     let heading = State::new(String::new());
     effect(move || {
         let mut computed = plan.get().and_then(|plan| computation.chart(&plan));
-        // The heading may rest on all results, so those that are not shown are computed too.
-        heading.set(heading_of(computed.as_ref()));
-        if let Some(computed) = &mut computed
-            && !results.is_empty()
-        {
-            computed.series.retain(|series| results.iter().any(|name| name == series.metric.name));
+        heading.set(question_chart::heading(computed.as_ref()));
+        if let Some(computed) = &mut computed {
+            question_chart::keep_results(computed, &results);
         }
         chart.set(computed);
     });
@@ -171,15 +168,6 @@ fn watch_plan(charted: Memo<Option<Charted>>) -> State<Option<Plan>> {
         }));
     });
     plan
-}
-
-fn heading_of(chart: Option<&Chart>) -> String {
-    let Some(chart) = chart else { return "This chart does not apply to your settings.".into() };
-    let label = &chart.scale.label;
-    if !chart.is_complete() {
-        return format!("**{label}:** computing its effect…");
-    }
-    chart.sentence().unwrap_or_else(|| format!("What **{label}** changes"))
 }
 
 /// Shows what is between `**` in bold.

@@ -9,7 +9,50 @@ use crate::page::{Page, equal};
 crate::tests::tests![
     messages_from_strangers_and_invalid_ones_change_nothing,
     many_commands_are_painted_once_a_frame,
+    calls_and_attributes_take_effect_in_their_order,
+    a_figure_that_cannot_start_is_a_short_message_and_has_no_state,
 ];
+
+fn calls_and_attributes_take_effect_in_their_order(page: &mut Page) -> Result<()> {
+    let body = "<moving-parts explainer=hash-ring params=servers=4></moving-parts>";
+    let host = Host::open(page, &html(SCRIPT, body))?;
+    state(page, "moving-parts")?;
+    let states = page.eval(
+        "(figure => {
+            figure.seek(2);
+            const before = figure.state();
+            figure.params = 'servers=6';
+            figure.seek(5);
+            return Promise.all([before, figure.state()]);
+        })(document.querySelector('moving-parts'))",
+    )?;
+    for (index, (time, servers)) in [(2.0, "servers=4"), (5.0, "servers=6")].into_iter().enumerate()
+    {
+        let state = &states[index];
+        let has_servers = state["link"].as_str().is_some_and(|link| link.contains(servers));
+        ensure!(has_servers && state["time"].as_f64() == Some(time), "{states}");
+    }
+    assert_only(page, &host)
+}
+
+fn a_figure_that_cannot_start_is_a_short_message_and_has_no_state(page: &mut Page) -> Result<()> {
+    let body = "<moving-parts explainer=hashring></moving-parts>";
+    let _host = Host::open(page, &html(SCRIPT, body))?;
+    equal("the state", state(page, "moving-parts")?, json!(null))?;
+    page.wait_until("document.querySelector('moving-parts').offsetHeight < 100")?;
+    page.frame(Some("moving-parts"))?;
+    page.wait_text("[role=alert]", "no explainer “hashring”. Did you mean “hash-ring”?")?;
+    equal("other content", page.count("main, header")?, 0)?;
+    page.frame(None)?;
+
+    page.run("document.querySelector('moving-parts').explainer = 'hash-ring'", &[])?;
+    equal("the corrected figure", state(page, "moving-parts")?["time"].as_f64(), Some(0.0))?;
+    equal(
+        "a removed figure",
+        page.eval("document.createElement('moving-parts').state()")?,
+        json!(null),
+    )
+}
 
 fn messages_from_strangers_and_invalid_ones_change_nothing(page: &mut Page) -> Result<()> {
     let body = "<moving-parts id=a explainer=hash-ring params=\"do=1s:add\" loading=eager></moving-parts>

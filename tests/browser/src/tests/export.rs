@@ -10,6 +10,7 @@ use crate::page::{Page, equal};
 
 crate::tests::tests![
     a_picture_has_the_size_that_was_chosen,
+    a_picture_has_the_pages_pictures_and_question,
     a_gif_is_as_announced_and_always_the_same,
     a_film_is_cancelled,
     a_film_that_is_too_long_is_refused,
@@ -108,7 +109,7 @@ fn a_picture_has_the_size_that_was_chosen(page: &mut Page) -> Result<()> {
     choose(page, "Size", "Slide")?;
     press(page, "Save PNG")?;
     let (name, kind, bytes) = kept(page, 0)?;
-    equal("name", name.as_str(), "quorum-12.4ms.png")?;
+    equal("name", name.as_str(), "quorum-w-1-r-1-write-read-12.4ms.png")?;
     equal("kind", kind.as_str(), "image/png")?;
     equal("size", png_size(&bytes)?, (1280, 720))?;
     tick(page, "PNG twice as sharp")?;
@@ -135,7 +136,7 @@ fn a_picture_has_the_size_that_was_chosen(page: &mut Page) -> Result<()> {
     press(page, "Save SVG")?;
     let (name, kind, bytes) = kept(page, 3)?;
     let text = String::from_utf8(bytes)?;
-    equal("name", name.as_str(), "quorum-12.4ms.svg")?;
+    equal("name", name.as_str(), "quorum-w-1-r-1-write-read-12.4ms.svg")?;
     equal("kind", kind.as_str(), "image/svg+xml")?;
     ensure!(
         text.contains("width=\"777\" height=\"555\"") && text.contains("12.4 ms · http"),
@@ -143,6 +144,20 @@ fn a_picture_has_the_size_that_was_chosen(page: &mut Page) -> Result<()> {
         &text[..300]
     );
     ensure!(text.contains("#1a1d22"), "the picture is not dark");
+    page.assert_clean()
+}
+
+fn a_picture_has_the_pages_pictures_and_question(page: &mut Page) -> Result<()> {
+    for topic in ["quorum", "kafka", "cache", "hash-ring?explore=hot-key"] {
+        open(page, &format!("#/{topic}"), "Picture")?;
+        tick(page, "Question, moment and link below the picture")?;
+        press(page, "Save SVG")?;
+        let svg = String::from_utf8(kept(page, 0)?.2)?;
+        let question = page.text(".question-head h1")?;
+        ensure!(svg.contains(question.trim()), "{topic} lacks “{question}”");
+        // The sheet, the page's one picture, and the caption.
+        equal(topic, svg.matches("<svg").count(), 3)?;
+    }
     page.assert_clean()
 }
 
@@ -196,7 +211,7 @@ fn a_gif_is_as_announced_and_always_the_same(page: &mut Page) -> Result<()> {
     page.wait_text("dialog", "1.8 seconds, 8 pictures of 480 × ")?;
     press(page, "Make the film")?;
     let (name, kind, first) = kept(page, 0)?;
-    equal("name", name.as_str(), "quorum-12.4ms.gif")?;
+    equal("name", name.as_str(), "quorum-w-1-r-1-write-read-12.4ms.gif")?;
     equal("kind", kind.as_str(), "image/gif")?;
     let (frames, hundredths) = gif_frames(&first)?;
     equal("hundredths of a second", hundredths, 180)?;
@@ -326,12 +341,20 @@ fn markdown_has_the_picture_of_this_moment(page: &mut Page) -> Result<()> {
     choose(page, "Where it goes", "A README")?;
     let code = "document.querySelector('textarea[aria-label=Code]').value";
     let said = page.eval(code)?;
-    ensure!(said.as_str().is_some_and(|it| it.contains("](quorum-12.4ms.png)](http")), "{said}");
+    ensure!(
+        said.as_str()
+            .is_some_and(|it| it.contains("](quorum-w-1-r-1-write-read-12.4ms.png)](http")),
+        "{said}"
+    );
     press(page, "Save the picture")?;
     let (name, kind, bytes) = kept(page, 0)?;
-    equal("name", (name.as_str(), kind.as_str()), ("quorum-12.4ms.png", "image/png"))?;
+    equal(
+        "name",
+        (name.as_str(), kind.as_str()),
+        ("quorum-w-1-r-1-write-read-12.4ms.png", "image/png"),
+    )?;
     ensure!(png_size(&bytes)?.0 > 1000, "{:?} is not twice as sharp", png_size(&bytes)?);
-    page.wait_text(figure_editor::STATUS, "quorum-12.4ms.png is saved")?;
+    page.wait_text(figure_editor::STATUS, "quorum-w-1-r-1-write-read-12.4ms.png is saved")?;
     page.wait_text(".editor-advice", "Save the picture beside your text")?;
     choose(page, "Picture", "the explainer’s card")?;
     page.wait_until(&format!("{code}.includes('/cards/quorum.png)](http')"))?;
@@ -391,12 +414,12 @@ fn a_video_plays(page: &mut Page) -> Result<()> {
     }
     let (name, kind, bytes) = kept(page, 0)?;
     match name.as_str() {
-        "quorum-12.4ms.webm" => {
+        "quorum-w-1-r-1-write-read-12.4ms.webm" => {
             ensure!(!has_h264, "the video is WebM, although the browser can record MP4");
             equal("kind", kind.as_str(), "video/webm")?;
             ensure!(bytes.starts_with(&[0x1a, 0x45, 0xdf, 0xa3]), "the file is not WebM");
         }
-        "quorum-12.4ms.mp4" => {
+        "quorum-w-1-r-1-write-read-12.4ms.mp4" => {
             equal("kind", kind.as_str(), "video/mp4")?;
             ensure!(bytes.get(4..8) == Some(b"ftyp"), "the file is not MP4");
         }
@@ -432,7 +455,10 @@ fn exported_figures_equal_those_on_the_page(page: &mut Page) -> Result<()> {
     for (n, button) in ["Readouts and checks", "What happened", "Charts"].iter().enumerate() {
         press(page, button)?;
         let (name, kind, bytes) = kept(page, n)?;
-        ensure!(name.starts_with("quorum-12.4ms-") && name.ends_with(".csv"), "{name}");
+        ensure!(
+            name.starts_with("quorum-w-1-r-1-write-read-12.4ms-") && name.ends_with(".csv"),
+            "{name}"
+        );
         equal("kind", kind.as_str(), "text/csv")?;
         let text = String::from_utf8(bytes)?;
         ensure!(text.lines().count() > 1, "{button} is empty");

@@ -199,12 +199,16 @@ fn pasted_code_is_edited_again(page: &mut Page) -> Result<()> {
     page.press(".figure-editor", "Dark")?;
     let published = code(page)?;
     let minified = published.replace("&amp;", "&#x26;").replace("\"dark\"", "dark");
-    let mut codes = vec![published.clone(), minified];
-    for destination in ["Hugo", "Canvas", "Notion", "dev.to"] {
+    // Each pasted code, and the one that it gives.
+    let mut codes = vec![(published.clone(), published.clone()), (minified, published.clone())];
+    for destination in ["Hugo", "Canvas", "dev.to"] {
         choose(page, "Where it goes", destination)?;
-        codes.push(code(page)?);
+        codes.push((code(page)?, code(page)?));
     }
-    for pasted in codes {
+    // A bare address does not say where it was meant to go.
+    choose(page, "Where it goes", "Notion")?;
+    codes.push((code(page)?, published));
+    for (pasted, published) in codes {
         page.open("#/quorum?w=1")?;
         open(page, "Code")?;
         page.press(".figure-editor", "Open it")?;

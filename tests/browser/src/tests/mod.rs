@@ -21,6 +21,7 @@ mod exam;
 mod export;
 mod fields;
 mod figure_editor;
+mod figure_files;
 mod focus;
 mod forms;
 mod front;
@@ -188,6 +189,7 @@ pub fn all() -> impl Iterator<Item = Test> {
         embed::tests,
         embed_commands::tests,
         figure_editor::tests,
+        figure_files::tests,
         front::tests,
         exam::tests,
         export::tests,

@@ -22,7 +22,7 @@ impl Picture<'_> {
     /// The note is about the event that the reader has chosen, or else the latest fault, the shaded
     /// event or the latest happening.
     pub(super) fn choose_note(&mut self, chosen: Option<&Event>) {
-        if let Some(words) = self.invitation() {
+        if let Some(words) = self.invitation().filter(|_| self.sketch.has_buttons) {
             return self.sketch.label(Text::note(words), Place::inside(self.layout.note));
         }
         let about = |event: &Event| match self.spotlight {

@@ -29,7 +29,7 @@ impl Picture<'_> {
             && start + LOOKUP_TIME <= self.world.example_lookups_end();
         let is_reader_busy = self.trace.is_some() || self.layout.dragged.is_some();
         let has_dots_and_list = !ring.has_discs() && !self.layout.server_list.is_empty();
-        if !is_due || is_reader_busy || !has_dots_and_list {
+        if !is_due || is_reader_busy || !has_dots_and_list || self.view.is_export {
             return;
         }
 

@@ -133,7 +133,7 @@ fn layout_digest(world: &World, view: &View) -> u64 {
     let has_note_room = view.note == NotePlace::Inside;
     // Each run has a `Setup` of its own.
     let run = Rc::as_ptr(&world.setup) as usize;
-    sim::digest(&(lengths, view.parts, has_note_room, world.revision, run))
+    sim::digest(&(lengths, view.parts, view.is_export, has_note_room, world.revision, run))
 }
 
 /// What one frame is drawn from.

@@ -168,7 +168,7 @@ impl Picture<'_> {
 
     /// Without a ring: a tinted background and a name for each stack.
     fn draw_named_columns(&self, sketch: &mut Sketch, stacks: &Stacks) {
-        if let Some(spare) = stacks.spare {
+        if let Some(spare) = stacks.spare.filter(|_| sketch.has_buttons) {
             draw_spare(sketch, spare);
         }
         for &Column { server, icon, label } in &stacks.columns {

@@ -148,6 +148,9 @@ impl Picture<'_> {
             let foot = Point::new(x_of(row, bits), row.bottom());
             let grip = Area::around(foot, GRIP_WIDTH * sketch.em, GRIP_HEIGHT * sketch.em);
             sketch.line(foot.up(row.h), foot, Style::line(Token::Ink, THICK));
+            if !sketch.has_buttons {
+                continue;
+            }
             sketch.rect(
                 grip,
                 CELL_CORNER * sketch.em,

@@ -108,10 +108,12 @@ impl Picture<'_> {
         }
 
         let (seats, foot) = area.split_bottom(PILL_HEIGHT * sketch.em + sketch.space.small);
-        let button = foot.top_part(PILL_HEIGHT * sketch.em).narrowed_to(area.w / 2.0);
-        sketch.rect(button, button.h, Style::line(Token::Soft, HAIRLINE).dashed());
-        sketch.label(Text::soft("+ add").or("+"), Place::inside(button));
-        sketch.action_button(button, "A consumer joins", &Action::Join);
+        if sketch.has_buttons {
+            let button = foot.top_part(PILL_HEIGHT * sketch.em).narrowed_to(area.w / 2.0);
+            sketch.rect(button, button.h, Style::line(Token::Soft, HAIRLINE).dashed());
+            sketch.label(Text::soft("+ add").or("+"), Place::inside(button));
+            sketch.action_button(button, "A consumer joins", &Action::Join);
+        }
         seats
     }
 

@@ -65,6 +65,9 @@ fn draw_pill(
     button: Option<(String, Action)>,
     is_on: bool,
 ) -> Area {
+    if !sketch.has_buttons {
+        return row;
+    }
     let (style, ink) = if is_on {
         (Style::filled(Token::Blue), Token::Blue.text_on())
     } else if button.is_some() {

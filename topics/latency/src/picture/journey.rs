@@ -206,7 +206,7 @@ fn draw_stop(
         &label,
         &act,
     );
-    if frame.world.is_journey() {
+    if frame.world.is_journey() && sketch.has_buttons {
         buttons::draw_plus(
             sketch,
             lens.centre.on_circle(lens.radius, PLUS_TURN),

@@ -55,7 +55,8 @@ impl Drawing for World {
             config.is_log || search_result.is_some() || view.parts.has(Extra::Ballots);
         let has_table = wants_table && !self.is_plain_vote();
         let layout = Layout::new(&sketch, config, has_table);
-        let waiting = if view.parts.has(Extra::Handles) && self.replay.is_empty() {
+        let has_handles = view.parts.has(Extra::Handles) && sketch.has_buttons;
+        let waiting = if has_handles && self.replay.is_empty() {
             WaitingMessages::Clickable
         } else if view.parts.has(Extra::HideWaiting) {
             WaitingMessages::Hidden

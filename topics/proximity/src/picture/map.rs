@@ -225,7 +225,9 @@ impl Picture<'_> {
         let circle = self.town.circle();
         let size = GRIP * self.sketch.em;
         let grip = Area::around(self.layout.grip(self.town), size, size);
-        self.sketch.rect(grip, THIN, Style::filled(Token::Card).outlined(Token::Ink, MEDIUM));
+        if self.sketch.has_buttons {
+            self.sketch.rect(grip, THIN, Style::filled(Token::Card).outlined(Token::Ink, MEDIUM));
+        }
         self.sketch.keep_clear(grip);
         if !self.layout.is_whole() {
             return;

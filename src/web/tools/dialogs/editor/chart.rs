@@ -2,7 +2,7 @@
 //! and which of its results. A chart shows how the answer to one of the topic's questions depends on
 //! one setting.
 
-use super::inputs::Heading;
+use super::inputs::{Heading, Toggle};
 use super::state::use_editor;
 use crate::export::chart_choice::{self, OfferedChart};
 use crate::export::draft::Draft;
@@ -11,7 +11,9 @@ use leptos::prelude::*;
 #[component]
 pub fn ChartChoice() -> impl IntoView {
     let editor = use_editor();
-    let offered = editor.page.with_untracked(chart_choice::offered_charts);
+    let chosen = editor.draft.get_untracked().chart;
+    let offered =
+        editor.page.with_untracked(|state| chart_choice::offered_charts(state, chosen.as_deref()));
     // A reopened figure may have a chart that is not offered here. That gets a button too, which
     // stays after the chart has been switched off.
     let charts = Memo::new(move |previous: Option<&Vec<OfferedChart>>| {
@@ -59,20 +61,5 @@ pub fn ChartChoice() -> impl IntoView {
                 />
             </div>
         </section>
-    }
-}
-
-#[component]
-fn Toggle(
-    #[prop(into)] label: String,
-    is_on: impl Fn(&Draft) -> bool + Send + 'static,
-    toggle: impl Fn(&mut Draft) + 'static,
-) -> impl IntoView {
-    let editor = use_editor();
-    let is_pressed = move || is_on(&editor.draft.get()).to_string();
-    view! {
-        <button type="button" aria-pressed=is_pressed on:click=move |_| editor.edit(&toggle)>
-            {label}
-        </button>
     }
 }

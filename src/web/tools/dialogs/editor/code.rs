@@ -147,12 +147,12 @@ fn EarlierFigure() -> impl IntoView {
 
 /// Goes to the run of a pasted figure, and opens the editor there.
 fn reopen(text: &str) -> Result<(), String> {
-    let (link, options) = pasted_code::read(text, &html_parser::find_tag, topics::corrections)?;
+    let (link, published) = pasted_code::read(text, &html_parser::find_tag, topics::corrections)?;
     if topics::find(&link.slug).is_none() {
         let slug = link::shorten(&link.slug);
         return Err(format!("This site has no explainer “{slug}”. Paste the link of a figure."));
     }
-    use_visit::<Pasted>().set_value(Pasted(Some(options)));
+    use_visit::<Pasted>().set_value(Pasted(Some(published)));
     arrival::open_anew(&link::write(&link), Some(Arrival::FigureEditor));
     Ok(())
 }

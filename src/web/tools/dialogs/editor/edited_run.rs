@@ -17,6 +17,7 @@ pub fn EditedRun(children: ChildrenFn) -> impl IntoView {
     let editor = use_editor();
     let source = editor.source.get();
     let progress = State::new(None);
+    let figure = editor.valid.get().figure(&source.figure);
     let link = if editor.content() == Content::Lesson {
         Link { back: None, ..source.run }
     } else {
@@ -28,13 +29,16 @@ pub fn EditedRun(children: ChildrenFn) -> impl IntoView {
     };
     let content = move |opened| {
         let page = PageContext::new(opened, Host::Article);
-        if let Some(keys) = &source.figure.parts {
+        if let Some(keys) = &figure.parts {
             let keys: Vec<_> = keys.iter().map(String::as_str).collect();
             page.update(|state| state.set_parts(Parts::named(state.run().parts(), &keys)));
         }
         // No canvas gives this page a size, so it takes the size of a figure in an article.
         let view = Screen::ARTICLE.view();
         page.pane(Side::First, PaneKind::Stage).resize(view.width, view.height);
+        if page.with_untracked(|state| state.has_diagram()) {
+            page.pane(Side::First, PaneKind::Diagram).resize(view.width, view.height);
+        }
         provide_page(page);
         children()
     };

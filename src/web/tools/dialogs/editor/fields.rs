@@ -1,25 +1,25 @@
 //! The pane “Edit” of the editor for embeddable figures. Its sections set the names in the picture,
-//! the note in it, the caption, the reader's controls, the readouts and the moment at which the
-//! figure opens. Each writes to the editor's draft.
+//! the note in it, the caption, the reader's controls, the readouts, the chart, the picture and the
+//! times. Each writes to the editor's draft.
 
 use super::chart::ChartChoice;
 use super::controls::Controls;
 use super::inputs::{Heading, Row, Switch};
 use super::named_run::NamedRun;
 use super::options::ContentSwitch;
+use super::picture::PictureChoice;
+use super::poster::PosterKind;
 use super::readouts::Readouts;
 use super::state::use_editor;
 use super::texts::{NamesField, TextArea};
+use super::times::Times;
 use crate::export::draft::{CAPTION, Content, Note};
-use crate::web::state::{arrival, use_page};
-use explainer::figure::{MOST_CAPTION_LETTERS, Opens};
+use crate::web::state::arrival::{self, Arrival};
+use crate::web::state::use_page;
+use explainer::figure::MOST_CAPTION_LETTERS;
 use explainer::overlay::{self, MOST_NOTE_LETTERS, NOTE_KEY};
 use leptos::html;
 use leptos::prelude::*;
-use sim::time;
-
-/// The moment's slider has this many positions for each second of watching.
-const POSITIONS_PER_SECOND: u64 = 10;
 
 #[component]
 pub fn EditPane() -> impl IntoView {
@@ -40,6 +40,7 @@ pub fn EditPane() -> impl IntoView {
             </p>
         </section>
         <div class="contents" hidden=move || editor.content() == Content::Lesson>
+            {editor.is_continued.then(NewFigure)}
             <OwnNumbers />
             <Names />
             {has_shop.then(ShopOrPlain)}
@@ -50,8 +51,26 @@ pub fn EditPane() -> impl IntoView {
             <Controls run />
             <Readouts run />
             <ChartChoice />
-            {editor.is_playable.then(Opening)}
+            <PictureChoice />
+            {editor.is_playable.then(Times)}
+            {editor.is_playable.then(PosterKind)}
         </div>
+    }
+}
+
+/// Leaves the draft that the editor has continued, and opens the editor again.
+#[component]
+fn NewFigure() -> impl IntoView {
+    let editor = use_editor();
+    let start = move |_| {
+        editor.source.get().leave_draft();
+        arrival::open_anew(&link::write(&editor.page.link()), Some(Arrival::FigureEditor));
+    };
+    view! {
+        <p class="soft">
+            <button type="button" class="linkish" on:click=start>"Start a new figure"</button>
+            <span>". This earlier one stays in My work."</span>
+        </p>
     }
 }
 
@@ -152,68 +171,4 @@ fn CaptionSection() -> impl IntoView {
             <TextArea key=CAPTION label="Caption" placeholder="A sentence below the figure" />
         </section>
     }
-}
-
-/// Chooses whether the figure opens at its start or at a moment, and which.
-#[component]
-fn Opening() -> impl IntoView {
-    let page = use_page();
-    let editor = use_editor();
-    let choices = &[(Opens::Moment, "This moment"), (Opens::Start, "The start")];
-    let end = page.with_untracked(|state| state.runs.end());
-    // The simulated time between two positions of the slider.
-    let tick = (page.pace() / POSITIONS_PER_SECOND).max(1);
-    let moment = Memo::new(move |_| editor.draft.get().moment);
-    let label = move || time::label(moment.get(), page.pace());
-    let slide = move |event| {
-        let position = event_target_value(&event).parse::<u64>().unwrap_or(0);
-        editor.edit(&|draft| draft.moment = (position * tick).min(end));
-    };
-    view! {
-        <section>
-            <Row title="Opens at">
-                <Switch label="Opens at" choices field=|draft| &mut draft.opens />
-            </Row>
-            <label
-                class="editor-row editor-moment"
-                hidden=move || editor.draft.get().opens == Opens::Start
-            >
-                <span class="soft">"Moment"</span>
-                <input
-                    type="range"
-                    max=end.div_ceil(tick)
-                    aria-valuetext=label
-                    style=("--done", move || format!("{}%", 100 * moment.get() / end.max(1)))
-                    prop:value=move || (moment.get() / tick).to_string()
-                    on:input=slide
-                />
-                <span aria-hidden="true" prop:textContent=label />
-            </label>
-            <SettledNote />
-        </section>
-    }
-}
-
-/// If the user's last action has had no effect yet, the editor proposes a later moment than the one
-/// on the page. This note says so, and has a button that goes back.
-#[component]
-fn SettledNote() -> impl IntoView {
-    let editor = use_editor();
-    let source = editor.source.get_untracked();
-    let settled = source.settled?;
-    let on_page = source.run.at?;
-    let is_hidden =
-        move || editor.draft.get().moment != settled || editor.draft.get().opens == Opens::Start;
-    let go_back = move |_| {
-        editor.edit(&|draft| draft.moment = on_page);
-        editor.focus_soon(editor.first_tab);
-    };
-    Some(view! {
-        <div class="editor-settled" hidden=is_hidden>
-            <p class="soft">"Moved on until your last action has had its effect."</p>
-            <button type="button" on:click=go_back>
-                {format!("Back to {}", time::label(on_page, editor.page.pace()))}
-            </button>
-        </div>
-    })
 }

@@ -46,6 +46,22 @@ pub fn Switch<T: Copy + PartialEq + Send + 'static>(
     }
 }
 
+/// A button that is pressed while something holds for the draft.
+#[component]
+pub fn Toggle(
+    #[prop(into)] label: String,
+    is_on: impl Fn(&Draft) -> bool + Send + 'static,
+    toggle: impl Fn(&mut Draft) + 'static,
+) -> impl IntoView {
+    let editor = use_editor();
+    let is_pressed = move || is_on(&editor.draft.get()).to_string();
+    view! {
+        <button type="button" aria-pressed=is_pressed on:click=move |_| editor.edit(&toggle)>
+            {label}
+        </button>
+    }
+}
+
 /// The line below a field that says what is wrong with it.
 #[component]
 pub fn Mistake(

@@ -16,6 +16,7 @@ mod html_parser;
 mod inputs;
 mod named_run;
 mod options;
+mod picture;
 mod poster;
 mod preview;
 mod publishing;
@@ -23,6 +24,7 @@ mod readouts;
 mod source;
 mod state;
 mod texts;
+mod times;
 mod upload;
 
 use crate::web::dom::remount::Remount;

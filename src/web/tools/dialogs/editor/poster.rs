@@ -1,13 +1,13 @@
 //! What an embedded figure shows until it has loaded: a poster, in a box of the right height.
 //!
-//! The poster is an SVG picture of the figure, which the author saves and uploads. The heights are
-//! measured at several widths, so that the author's page does not jump when the figure appears.
-//! `assets/poster.js` takes both from the real figure, in a hidden iframe.
+//! The poster is an SVG picture of the figure, still or moving, which the author saves and uploads.
+//! The heights are measured at several widths, so that the author's page does not jump when the
+//! figure appears. `assets/poster.js` takes both from the real figure, in a hidden iframe.
 
-use super::inputs::Heading;
+use super::inputs::{Heading, Row, Switch};
 use super::state::{Editor, debounced_signal, use_editor};
 use crate::export::destinations::Form;
-use crate::export::draft::Size;
+use crate::export::draft::{Content, Draft, SavedPoster, Size};
 use crate::export::placeholder::{self, Placeholder};
 use crate::web::dom::owned::{Tasks, effect};
 use crate::web::dom::remount::Remount;
@@ -28,12 +28,10 @@ pub struct Poster {
     /// The latest measurement, as `(width, height)`. It is a good estimate for a changed figure,
     /// too.
     heights: State<Vec<(u32, u32)>>,
-    /// The `poster_name` of the figure that was measured last.
+    /// The `version` of the figure that was measured last.
     measured: State<String>,
-    /// The name and the SVG of a poster that has been drawn, until it is saved.
-    drawn: State<Option<(String, String)>>,
-    /// The file that was saved last.
-    saved: State<String>,
+    /// The `version` and the SVG of a poster that has been drawn, until it is saved.
+    drawn: State<Option<(u32, String)>>,
     /// The folder on the author's site, as it was typed.
     folder: State<String>,
 }
@@ -44,26 +42,30 @@ impl Poster {
             heights: State::new(Vec::new()),
             measured: State::new(String::new()),
             drawn: State::new(None),
-            saved: State::new(String::new()),
             folder: State::new(Store::Tab.get(FOLDER_KEY).unwrap_or_default()),
         }
     }
 }
 
 impl Editor {
-    /// The single-file build of this site makes no posters: its security policy allows no frames.
-    pub fn can_have_poster(self) -> bool {
-        matches!(self.form(), Form::Element | Form::Shortcode) && !site::is_single_file()
+    /// The single-file build of this site measures nothing: its security policy allows no frames.
+    fn needs_heights(self) -> bool {
+        let has_frame =
+            matches!(self.form(), Form::Element | Form::Shortcode | Form::Iframe | Form::File);
+        has_frame && !site::is_single_file()
     }
 
-    /// The URL of the figure without playback. A poster has both themes, whichever the figure has.
-    fn still_address(self) -> String {
-        self.address_with(&Frame {
-            theme: Some(Theme::Light),
-            autoplay: false,
-            again: false,
-            ..self.frame()
-        })
+    pub fn can_have_poster(self) -> bool {
+        self.needs_heights() && matches!(self.form(), Form::Element | Form::Shortcode)
+    }
+
+    fn has_moving_poster(self) -> bool {
+        self.draft.get().has_moving_poster && self.content() == Content::Figure
+    }
+
+    /// The figure's options without playback. A poster has both themes, whichever the figure has.
+    fn still_frame(self) -> Frame {
+        Frame { theme: Some(Theme::Light), autoplay: false, again: false, ..self.frame() }
     }
 
     /// The URL of the embedded page on this site.
@@ -75,12 +77,28 @@ impl Editor {
         format!("{folder}app.html{query}{fragment}")
     }
 
-    /// Each version of a figure has a name of its own, so that its code never shows the poster of
-    /// another run.
-    fn poster_name(self) -> String {
+    /// A digest of all that a poster shows. It is in the poster's name, so that a code never shows
+    /// the poster of another run.
+    fn version(self) -> u32 {
         let Size { width, height } = self.draft.get().options.size;
-        let version = sim::digest(&(self.still_address(), width, height)) as u32;
-        format!("{}-{version:08x}.svg", self.page.topic())
+        let address = frame::write(&self.still_frame()) + &self.fragment();
+        sim::digest(&(address, width, height, self.has_moving_poster())) as u32
+    }
+
+    /// Takes over the poster of a pasted code. It lasts until the figure changes.
+    pub fn take_poster(self, url: &str) {
+        if url.is_empty() {
+            return;
+        }
+        let (folder, file) = url.split_at(url.rfind('/').map_or(0, |slash| slash + 1));
+        self.set_poster_folder(folder.into());
+        let poster = SavedPoster { file: file.into(), version: untrack(|| self.version()) };
+        self.draft.set(Draft { poster: Some(poster), ..self.draft.get_untracked() });
+    }
+
+    fn set_poster_folder(self, typed: String) {
+        Store::Tab.set(FOLDER_KEY, &typed);
+        self.poster.folder.set(typed);
     }
 
     /// A `PosterRequest` of `.ci/types/site.d.ts`.
@@ -88,43 +106,43 @@ impl Editor {
         let Size { width, height } = self.draft.get().options.size;
         let widths: Array = placeholder::widths(width).into_iter().map(JsValue::from).collect();
         browser::object(&[
-            ("address", self.still_address().into()),
+            ("address", self.address_with(&self.still_frame()).into()),
             ("title", self.title().into()),
             ("widths", widths.into()),
             ("height", height.unwrap_or(0).into()),
+            ("isMoving", self.has_moving_poster().into()),
         ])
     }
 
     pub fn placeholder(self) -> Placeholder {
-        let name = self.poster_name();
-        let is_saved = self.poster.saved.get() == name;
+        let saved = self.draft.get().poster.filter(|poster| poster.version == self.version());
         Placeholder {
-            poster: is_saved.then(|| placeholder::url_in(&self.poster.folder.get(), &name)),
+            poster: saved.map(|it| placeholder::url_in(&self.poster.folder.get(), &it.file)),
+            is_moving: self.has_moving_poster(),
             heights: self.poster.heights.get(),
         }
     }
 
     /// What the author has to do about the poster.
     pub fn poster_advice(self) -> &'static str {
-        let saved = self.poster.saved.get();
-        if saved.is_empty() {
-            "With a poster, readers see the figure at once."
-        } else if saved == self.poster_name() {
-            "Upload the poster beside your page, or name its folder under “Code”."
-        } else {
-            "The figure has changed, so make its poster again."
+        match self.draft.get().poster {
+            None => "With a poster, readers see the figure at once.",
+            Some(poster) if poster.version == self.version() => {
+                "Upload the poster beside your page, or name its folder under “Code”."
+            }
+            Some(_) => "The figure has changed, so make its poster again.",
         }
     }
 
     pub fn is_measuring(self) -> bool {
-        self.can_have_poster() && self.poster.measured.get() != self.poster_name()
+        self.needs_heights() && self.poster.measured.get() != self.version().to_string()
     }
 
     /// Measures the figure whenever it has changed.
     pub fn follow_heights(self) {
         // The name changes with the figure, and is empty if there is nothing to measure.
         let current_name =
-            move || if self.can_have_poster() { self.poster_name() } else { String::new() };
+            move || if self.needs_heights() { self.version().to_string() } else { String::new() };
         let wanted = debounced_signal(current_name);
         effect(move || {
             let name = wanted.get();
@@ -145,13 +163,13 @@ impl Editor {
 
     /// The SVG of the poster that waits to be saved, unless the figure has changed since.
     pub fn drawn_poster(self) -> Option<String> {
-        let (name, svg) = self.poster.drawn.get()?;
-        (self.can_have_poster() && name == self.poster_name()).then_some(svg)
+        let (version, svg) = self.poster.drawn.get()?;
+        (self.can_have_poster() && version == self.version()).then_some(svg)
     }
 
     /// Draws the poster, which then covers the preview.
     pub fn draw_poster(self) {
-        let name = self.poster_name();
+        let version = self.version();
         let request = self.poster_request();
         self.status.set("Drawing the poster…".into());
         spawn_local(async move {
@@ -163,20 +181,32 @@ impl Editor {
                          frame. The code works without it."
                 }
             };
-            self.poster.drawn.set(svg.map(|svg| (name, svg)));
+            self.poster.drawn.set(svg.map(|svg| (version, svg)));
             self.status.set(status.into());
         });
     }
 
     pub fn save_poster(self, svg: &str) {
-        let name = self.poster_name();
-        if !browser::save(&name, "image/svg+xml", svg) {
+        let version = self.version();
+        let file = format!("{}-{version:08x}.svg", self.file_stem());
+        if !browser::save(&file, "image/svg+xml", svg) {
             self.status.set("The browser did not allow the download.".into());
             return;
         }
-        self.status.set(format!("Saved {name}. Now copy the code."));
-        self.poster.saved.set(name);
+        self.edit(&|draft| draft.poster = Some(SavedPoster { file: file.clone(), version }));
+        self.status.set(format!("Saved {file}. Now copy the code."));
         self.poster.drawn.set(None);
+    }
+}
+
+#[component]
+pub fn PosterKind() -> impl IntoView {
+    let editor = use_editor();
+    let choices = &[(false, "Still"), (true, "Plays once")];
+    view! {
+        <Row title="Poster" attr:hidden=move || !editor.can_have_poster()>
+            <Switch label="Poster" choices field=|draft| &mut draft.has_moving_poster />
+        </Row>
     }
 }
 
@@ -203,11 +233,7 @@ pub fn PosterFolderField() -> impl IntoView {
     const TITLE: &str = "Folder of your poster";
 
     let editor = use_editor();
-    let edit = move |event| {
-        let typed = event_target_value(&event);
-        Store::Tab.set(FOLDER_KEY, &typed);
-        editor.poster.folder.set(typed);
-    };
+    let edit = move |event| editor.set_poster_folder(event_target_value(&event));
     view! {
         <section hidden=move || !editor.can_have_poster() || editor.placeholder().poster.is_none()>
             <Heading title=TITLE remark="feeds need a full URL" />

@@ -5,6 +5,7 @@ use super::edited_run::EditedRun;
 use super::frames::{Frames, Reports};
 use super::poster::PosterPreview;
 use super::state::{debounced_signal, use_editor};
+use crate::export::figure::USUAL_WIDTH;
 use crate::web::dom::observers::on_resize;
 use crate::web::dom::owned::effect;
 use crate::web::dom::remount::Remount;
@@ -19,8 +20,6 @@ use leptos::prelude::*;
 use link::frame::{self, Frame};
 use sim::decimal;
 
-/// The width of a post's column, in pixels.
-const BLOG_WIDTH: u32 = 640;
 const WIDE_WIDTH: u32 = 824;
 const PHONE_WIDTH: u32 = 366;
 /// The height until the figure has reported its own.
@@ -33,14 +32,14 @@ const ONLY_A_TRIAL: &str = "What you try in the preview is not kept. To change t
 #[component]
 pub fn Preview() -> impl IntoView {
     let editor = use_editor();
-    let column = State::new(if browser::is_narrow() { PHONE_WIDTH } else { BLOG_WIDTH });
+    let column = State::new(if browser::is_narrow() { PHONE_WIDTH } else { USUAL_WIDTH });
     let width_button = |(width, name): (u32, &'static str)| {
         let is_pressed = move || (column.get() == width).to_string();
         let choose = move |_| _ = column.set(width);
         view! { <button type="button" aria-pressed=is_pressed on:click=choose>{name}</button> }
     };
     let buttons =
-        [(WIDE_WIDTH, "Wide"), (BLOG_WIDTH, "Blog"), (PHONE_WIDTH, "Phone")].map(width_button);
+        [(WIDE_WIDTH, "Wide"), (USUAL_WIDTH, "Blog"), (PHONE_WIDTH, "Phone")].map(width_button);
     let about = Memo::new(move |_| {
         if editor.form().is_live() {
             "As your readers will see it"
@@ -127,7 +126,7 @@ fn scale((room_width, room_height): (i32, i32), width: u32, height: u32) -> f64 
 #[component]
 fn Still() -> impl IntoView {
     let editor = use_editor();
-    let picture = move || match editor.source.get().figure.picture {
+    let picture = move || match editor.valid.get().figure(&editor.source.get().figure).picture {
         Picture::Stage => view! { <Stage side=Side::First fit=Fit::Width /> }.into_any(),
         Picture::Diagram => {
             view! { <Diagram side=Side::First class="stage-side" fit=Fit::Width /> }.into_any()

@@ -9,6 +9,7 @@ use super::state::{Editor, Pane, use_editor};
 use super::{figure_file, options};
 use crate::export::destinations::{DESTINATIONS, Form};
 use crate::export::draft::{Content, Size};
+use crate::export::file_name;
 use crate::web::dom::signal::State;
 use crate::web::dom::{browser, hosting, site};
 use crate::web::state::use_page;
@@ -30,8 +31,9 @@ impl Editor {
         own_title.or(self.page.entry().map(|entry| entry.meta.question)).unwrap_or_default().into()
     }
 
-    fn file_stem(self) -> String {
-        self.page.with_untracked(|state| state.file_stem(self.draft.get().moment))
+    pub fn file_stem(self) -> String {
+        let link = self.link();
+        self.page.with_untracked(|state| file_name::stem(&link, state.run()))
     }
 
     /// The code that the author pastes into their site.

@@ -5,7 +5,9 @@
 //! holds the author's choices. The "fresh" draft is the one that the source gives without any
 //! edits.
 
+use crate::export::destinations::DESTINATIONS;
 use crate::export::draft::{Content, Draft, Options, is_authors_key};
+use crate::export::pasted_code::Published;
 use crate::export::suggestion;
 use crate::learning::speaker_notes::link_for_students;
 use crate::web::state::PageState;
@@ -17,9 +19,9 @@ use explainer::lesson::own;
 use link::Link;
 use sim::Micros;
 
-/// The options of the pasted code whose page is opening.
+/// The pasted code whose page is opening.
 #[derive(Default)]
-pub struct Pasted(pub Option<Options>);
+pub struct Pasted(pub Option<Published>);
 
 /// What the page showed when the editor opened.
 #[derive(Clone, Default, PartialEq)]
@@ -32,9 +34,11 @@ pub struct Source {
     /// page.
     pub settled: Option<Micros>,
     is_own_lesson: bool,
-    /// Identifies the topic, step or reopened figure. In one tab, each has a draft of its own,
-    /// which outlasts changes of the settings.
+    /// Identifies the topic, step or reopened figure. In one tab, each has a draft of its own for
+    /// each question, which outlasts changes of the settings.
     digest: u64,
+    /// The name of the open question, or empty.
+    question: &'static str,
 }
 
 impl Source {
@@ -68,7 +72,8 @@ impl Source {
         });
         let choices: Vec<_> = run.parts.iter().filter(|(key, _)| is_authors_key(key)).collect();
         let digest = sim::digest(&(&run.slug, &run.back, choices));
-        Source { run, figure, lesson, settled, is_own_lesson, digest }
+        let question = state.question().map_or("", |question| question.name);
+        Source { run, figure, lesson, settled, is_own_lesson, digest, question }
     }
 
     pub fn fresh_draft(&self) -> Draft {
@@ -82,15 +87,28 @@ impl Source {
 
     /// The name under which the tab remembers the figure that it has made from this source.
     fn editor_name(&self) -> String {
-        format!("figure-{}", self.digest)
+        format!("figure-{}{}", self.digest, self.question)
+    }
+
+    /// Makes the editor open with a fresh draft next time.
+    pub fn leave_draft(&self) {
+        with_work_untracked(|store| store.set_open_in(&self.editor_name(), None));
     }
 
     /// The draft with which the editor opens, and the stored figure that it continues. The draft
     /// comes from pasted code, from a figure chosen in “My work” or from this tab's earlier edits,
     /// or else is fresh.
-    pub fn opening(&self, pasted: Option<Options>) -> (Draft, Option<Item>) {
-        let (mut draft, item) = if let Some(options) = pasted {
-            (Draft { options, moment: self.run.at.unwrap_or(0), ..self.fresh_draft() }, None)
+    pub fn opening(&self, pasted: Option<&Published>) -> (Draft, Option<Item>) {
+        let (mut draft, item) = if let Some(pasted) = pasted {
+            let destination = DESTINATIONS.iter().position(|it| it.form == pasted.form);
+            let draft = Draft {
+                options: pasted.options.clone(),
+                destination: destination.unwrap_or(0),
+                has_moving_poster: pasted.has_moving_poster,
+                moment: self.run.at.unwrap_or(0),
+                ..self.fresh_draft()
+            };
+            (draft, None)
         } else {
             let stored = self.requested_figure().or_else(|| self.earlier_figure());
             stored.map_or_else(|| (self.fresh_draft(), None), |(draft, item)| (draft, Some(item)))
@@ -126,6 +144,7 @@ impl Source {
         let mut draft = Draft::read(drafts.edited);
         if fresh.moment != fresh_then.moment {
             draft.moment = fresh.moment;
+            draft.plays_from = None;
         }
         if draft.controls == fresh_then.controls {
             draft.controls = fresh.controls;

@@ -43,6 +43,8 @@ pub struct Editor {
     pub is_playable: bool,
     pub has_note: bool,
     pub has_sliders: bool,
+    /// Whether the editor has opened with a stored draft.
+    pub is_continued: bool,
     pub source: State<Source>,
     pub draft: State<Draft>,
     /// The draft with the latest valid text of each field.
@@ -82,13 +84,14 @@ impl Editor {
     pub fn new(page: PageContext) -> Editor {
         let source = page.with_untracked(Source::of);
         let pasted = use_visit::<Pasted>().write_value().0.take();
-        let (mut draft, stored) = source.opening(pasted);
+        let (mut draft, stored) = source.opening(pasted.as_ref());
         draft.moment = draft.moment.min(page.with_untracked(|state| state.runs.end()));
         let editor = Editor {
             page,
             is_playable: page.with_untracked(|state| state.run().is_playable()),
             has_note: page.pictures().has_note(),
             has_sliders: page.with_untracked(|state| state.has_sliders()),
+            is_continued: stored.is_some(),
             source: State::new(source),
             draft: State::new(draft),
             valid: State::new(Draft::default()),
@@ -110,6 +113,10 @@ impl Editor {
         };
         // Derives `valid`.
         editor.edit(&|_| ());
+        if let Some(pasted) = pasted {
+            editor.take_address(&pasted.page);
+            editor.take_poster(&pasted.poster);
+        }
         editor
     }
 

@@ -40,6 +40,20 @@ impl Editor {
         }
     }
 
+    /// Takes over the page to which a pasted code refers.
+    pub fn take_address(self, page: &str) {
+        if page == default_page() {
+            self.set_address(String::new());
+        } else if hosted::page(self.upload, page).is_ok() {
+            self.set_address(page.into());
+        }
+    }
+
+    fn set_address(self, typed: String) {
+        Store::Tab.set(STORAGE_KEY, &typed);
+        self.address.set(typed);
+    }
+
     /// The page to which the figure's code refers.
     pub fn hosted_page(self) -> String {
         self.typed_page().and_then(Result::ok).unwrap_or_else(default_page)
@@ -105,9 +119,7 @@ pub fn AddressField() -> impl IntoView {
         Upload::SingleFile => ("this file, once uploaded", default_page()),
     };
     let edit = move |event| {
-        let typed = event_target_value(&event);
-        Store::Tab.set(STORAGE_KEY, &typed);
-        editor.address.set(typed);
+        editor.set_address(event_target_value(&event));
         editor.status.set(String::new());
     };
     view! {

@@ -1,4 +1,4 @@
-//! Exports a run as a GIF or video, frame by frame to keep the page responsive.
+//! Exports a run as a GIF, an animated SVG or a video, frame by frame to keep the page responsive.
 //!
 //! A film is made in two stages. `plan` turns a `FilmRequest` into a `Plan`: the list of frames
 //! ("shots"), their size, and an estimate of the file's size. `make` then draws each frame as a
@@ -11,8 +11,10 @@ pub use planning::plan;
 pub use video::video_kind;
 
 use super::hidden_canvas::HiddenCanvas;
+use crate::export::animated::{self, Plays, Recording};
 use crate::export::film::VideoFrame;
-use crate::export::{self, NamedRun, PictureOptions};
+use crate::export::{self, NamedRun, PictureOptions, Subject};
+use crate::state::own_figure::Times;
 use crate::web::dom::browser;
 use crate::web::state::PageContext;
 use draw::gif::Gif;
@@ -35,6 +37,7 @@ const VIDEO_RATE: u64 = 30;
 pub enum Kind {
     /// With its frames per second.
     Gif(u64),
+    Svg,
     Video,
 }
 
@@ -46,6 +49,7 @@ impl Kind {
     fn per_second(self) -> u64 {
         match self {
             Kind::Gif(rate) => rate,
+            Kind::Svg => animated::FRAMES_PER_SECOND,
             Kind::Video => VIDEO_RATE,
         }
     }
@@ -56,6 +60,8 @@ impl Kind {
 pub enum Span {
     /// The current run, from a start time to an end time.
     Run(Micros, Micros),
+    /// What an author's figure plays.
+    Figure(Times),
     /// A lesson's step.
     Step(&'static Step),
     /// All steps of a lesson.
@@ -83,7 +89,7 @@ pub struct Plan {
     /// How often each colour occurs in the sampled frames, for a GIF's palette.
     counts: Counts,
     pub length: Micros,
-    /// The estimated size of the file.
+    /// The estimated size of the file; 0 for an SVG, whose size is known only when it is made.
     pub bytes: usize,
     /// Width and height in pixels.
     pub size: (u32, u32),
@@ -117,7 +123,7 @@ struct FilmedRuns {
 impl FilmedRuns {
     fn new(page: PageContext, span: Span) -> FilmedRuns {
         let steps: Vec<&'static Step> = match span {
-            Span::Run(..) => Vec::new(),
+            Span::Run(..) | Span::Figure(_) => Vec::new(),
             Span::Step(step) => vec![step],
             Span::Lesson(lesson) => lesson.steps.iter().collect(),
         };
@@ -163,18 +169,16 @@ impl FilmedRuns {
             }
             first.push_str(&format!(" · {}", time::label(shot.at, player.meta().pace)));
         }
-        if let (Some(step), Some(player)) = (step, runs.first()) {
-            options.parts = Parts::named(player.parts(), step.parts);
+        if let (Some(step), Some(player)) = (step, runs.first())
+            && let Subject::Pictures { shown, parts, .. } = &mut options.subject
+        {
+            *shown = step.picture.into();
+            *parts = Parts::named(player.parts(), step.parts);
         }
         for player in runs.iter_mut() {
-            player.seek(shot.at);
+            shot.go_to(&mut **player);
         }
-        let mut named_runs: Vec<_> = names
-            .iter()
-            .zip(runs)
-            .map(|(name, player)| NamedRun { name, player: &mut **player })
-            .collect();
-        export::sheet(&mut named_runs, &options)
+        export::sheet(&mut NamedRun::all(&names, runs), &options)
     }
 }
 
@@ -212,6 +216,7 @@ impl From<String> for FilmError {
 }
 
 const NO_ROOM: &str = "The browser has no room for pictures of this size. Choose a smaller one.";
+const TOO_LARGE: &str = "The film is larger than 48 MB. Choose a shorter range or a smaller width.";
 
 fn impossible(why: &str) -> FilmError {
     FilmError::Impossible(why.to_string())
@@ -226,8 +231,29 @@ fn palette(counts: &Counts, theme: Theme) -> Palette {
 pub async fn make(plan: Plan, on_progress: &dyn Fn(f64) -> bool) -> Result<Film, FilmError> {
     match plan.request.kind {
         Kind::Gif(_) => gif(plan, on_progress).await,
+        Kind::Svg => svg(plan, on_progress).await,
         Kind::Video => video::record(plan, on_progress).await,
     }
+}
+
+async fn svg(mut plan: Plan, on_progress: &dyn Fn(f64) -> bool) -> Result<Film, FilmError> {
+    let mut yielder = Yielder { since: browser::now_ms(), on_progress };
+    let mut recording = Recording::default();
+    let pictures = plan.pictures();
+    for (index, shot) in std::mem::take(&mut plan.shots).into_iter().enumerate() {
+        recording.add(&plan.runs.sheet(shot, &plan.options), shot.hold);
+        yielder.pause_if_due((index + 1) as f64 / pictures as f64).await?;
+    }
+    let title = plan.runs.page.with_untracked(|state| match &plan.options.subject {
+        Subject::Figure(figure) => figure.title(state.run()).to_string(),
+        Subject::Pictures { .. } => state.run().meta().title.into(),
+    });
+    let text = recording.svg(&title, Plays::InALoop, "");
+    if text.len() > MAX_BYTES {
+        return Err(impossible(TOO_LARGE));
+    }
+    let blob = browser::blob(&js_sys::Uint8Array::from(text.as_bytes()), "image/svg+xml");
+    Ok(Film { blob: blob.ok_or_else(|| impossible(NO_ROOM))?, extension: "svg", pictures })
 }
 
 async fn gif(mut plan: Plan, on_progress: &dyn Fn(f64) -> bool) -> Result<Film, FilmError> {
@@ -243,9 +269,7 @@ async fn gif(mut plan: Plan, on_progress: &dyn Fn(f64) -> bool) -> Result<Film, 
         let hold_centiseconds = (shot.hold / 10_000) as u16;
         gif.add(&pixels, hold_centiseconds)?;
         if gif.size() > MAX_BYTES {
-            return Err(impossible(
-                "The film is larger than 48 MB. Choose a shorter range or a smaller width.",
-            ));
+            return Err(impossible(TOO_LARGE));
         }
         yielder.pause_if_due((index + 1) as f64 / shot_count).await?;
     }

@@ -13,12 +13,13 @@ use crate::export::film::{VideoFrame, VideoSegment, count, length, rate, shots};
 use crate::web::dom::browser;
 use crate::web::state::PageContext;
 use crate::web::tools::export::hidden_canvas::HiddenCanvas;
+use crate::web::tools::export::subject;
 use draw::gif::Gif;
 use draw::palette::Counts;
 use draw::theme::Theme;
 use sim::{Micros, SECOND};
 
-/// The maximum number of frames in a GIF.
+/// The maximum number of frames in a GIF or an SVG.
 const MAX_PICTURES: u64 = 1_500;
 /// The longest video that can be made: three minutes.
 const MAX_LENGTH: Micros = 180 * SECOND;
@@ -41,12 +42,12 @@ pub async fn plan(
     let last = shots.len().saturating_sub(1);
     let mut sampler =
         Sampler { runs: &mut runs, shots: &shots, indices: sample_indices(last), yielder };
-    let mut options = picture_options(page, &request);
-    let (height, has_diagram) = sampler.common_layout(&options).await?;
+    let mut options = picture_options(page, &request).await?;
+    let height = sampler.common_height(&options).await?;
     options.height = Some(height);
-    options.diagram = Some(has_diagram);
     let canvas = HiddenCanvas::new(request.width, height).ok_or_else(|| impossible(NO_ROOM))?;
     let (counts, bytes) = match request.kind {
+        Kind::Svg => (Counts::default(), 0),
         Kind::Video => {
             let bits = video_bits(request.width, height) * length / SECOND;
             (Counts::default(), (bits / 8) as usize)
@@ -72,6 +73,9 @@ async fn film_segments(
     if let Span::Run(from, to) = request.span {
         let rate = rate(runs.page.pace(), request.percent);
         return Ok(vec![VideoSegment { run: 0, from, to: to.max(from), rate, rest: SECOND }]);
+    }
+    if let Span::Figure(times) = request.span {
+        return Ok(vec![VideoSegment::of_figure(times, request.percent)]);
     }
     let mut segments = Vec::new();
     for (run, step) in runs.steps.clone().into_iter().enumerate() {
@@ -99,8 +103,9 @@ fn checked_length(segments: &[VideoSegment], kind: Kind) -> Result<Micros, FilmE
         Kind::Gif(_) if pictures > MAX_PICTURES => {
             (format!("{MAX_PICTURES} pictures"), ", fewer pictures a second")
         }
+        Kind::Svg if pictures > MAX_PICTURES => (format!("{MAX_PICTURES} pictures"), ""),
         Kind::Video if length > MAX_LENGTH => (format!("{} seconds", MAX_LENGTH / SECOND), ""),
-        Kind::Gif(_) | Kind::Video => return Ok(length),
+        Kind::Gif(_) | Kind::Svg | Kind::Video => return Ok(length),
     };
     let seconds = length / SECOND;
     Err(FilmError::Impossible(format!(
@@ -109,20 +114,16 @@ fn checked_length(segments: &[VideoSegment], kind: Kind) -> Result<Micros, FilmE
     )))
 }
 
-fn picture_options(page: PageContext, request: &FilmRequest) -> PictureOptions {
-    let title = page.run().with_untracked(|player| player.meta().question).unwrap_or_default();
+async fn picture_options(
+    page: PageContext,
+    request: &FilmRequest,
+) -> Result<PictureOptions, FilmError> {
+    let title = page.with_untracked(subject::question);
     let caption = if request.caption { vec![title.to_string()] } else { Vec::new() };
     // The height to which the picture is limited.
     let room = (request.width as f32 * 0.62).clamp(300.0, 600.0);
-    PictureOptions {
-        width: request.width,
-        height: None,
-        room,
-        parts: page.parts(),
-        diagram: None,
-        caption,
-        plain: false,
-    }
+    let subject = subject::of(page, room).await?;
+    Ok(PictureOptions { subject, width: request.width, height: None, caption, plain: false })
 }
 
 /// Evenly spread pairs of consecutive frames, and the last frame.
@@ -158,18 +159,12 @@ struct FrameBytes {
 }
 
 impl Sampler<'_> {
-    /// The height of the tallest sample, and whether any has a diagram. All frames reserve that
-    /// space.
-    async fn common_layout(&mut self, options: &PictureOptions) -> Result<(u32, bool), FilmError> {
+    /// The height of the tallest sample, which all frames get.
+    async fn common_height(&mut self, options: &PictureOptions) -> Result<u32, FilmError> {
         let mut height = 1;
         let mut has_picture = false;
-        let mut has_diagram = false;
         for &index in &self.indices {
-            let shot = self.shots[index];
-            let no_diagram = PictureOptions { diagram: Some(false), ..options.clone() };
-            let without_diagram = self.runs.sheet(shot, &no_diagram);
-            let sheet = self.runs.sheet(shot, options);
-            has_diagram |= sheet.parts.len() > without_diagram.parts.len();
+            let sheet = self.runs.sheet(self.shots[index], options);
             has_picture |= !sheet.parts.is_empty();
             height = height.max(sheet.height);
             self.yielder.pause_if_due(0.0).await?;
@@ -178,7 +173,7 @@ impl Sampler<'_> {
             return Err(impossible("There is no picture here to film."));
         }
         // Videos need an even width and height.
-        Ok((height + height % 2, has_diagram))
+        Ok(height + height % 2)
     }
 
     /// The colours of all samples, and the pixels of each.

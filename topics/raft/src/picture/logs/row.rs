@@ -41,7 +41,8 @@ pub fn draw(sketch: &mut Sketch, frame: &Frame, grid: &Grid, server: &Server) {
         let cell = grid.cell(id, index);
         let Some(entry) = server.entry_at(index) else {
             sketch.log_cell(cell, None);
-            if index == server.last_index() + 1 && frame.is_running_leader(server) {
+            let is_next = index == server.last_index() + 1 && frame.is_running_leader(server);
+            if is_next && sketch.has_buttons {
                 draw_plus(sketch, cell);
                 add_write_button(sketch, cell, server);
             }

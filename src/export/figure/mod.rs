@@ -1,0 +1,125 @@
+//! An author's figure as every file shows it: its run, time range, picture, the values of its
+//! controls, its readouts, chart and caption.
+//!
+//! All of that comes from the figure's link. The live figure takes it from the same places, but
+//! shows the parts below the picture as HTML. A file needs them as pictures.
+
+mod caption;
+mod chart;
+mod numbers;
+#[cfg(test)]
+mod tests;
+mod texts;
+
+use super::Shown;
+use crate::state::own_figure::{self, Times};
+use crate::state::readouts::AuthorsResult;
+use draw::scene::Scene;
+use explainer::figure::Figure;
+use explainer::{Entry, Parts, Player};
+use questions::{Job, Plan, Scale};
+
+/// The width of a post's column in pixels, which a file has unless another is chosen.
+pub const USUAL_WIDTH: u32 = 640;
+/// The space left and right of the texts below the picture.
+const MARGIN: f32 = 24.0;
+
+/// The space left and right of the picture in a figure of this width, as in `assets/words.css`. With
+/// the same width, a file's picture has the same layout as the live one.
+pub fn picture_margin(width: f32) -> f32 {
+    if width > 560.0 { 13.0 } else { 1.0 }
+}
+
+pub struct Description {
+    pub caption: String,
+    pub times: Times,
+    pub shown: Shown,
+    pub parts: Parts,
+    /// The label and the value of each control that has a value.
+    controls: Vec<(String, String)>,
+    readouts: Vec<AuthorsResult>,
+    chart: Option<chart::Finished>,
+}
+
+/// A description whose chart may still have to be computed, which can take seconds.
+pub struct Describing {
+    description: Description,
+    chart: Option<(Plan, Job)>,
+    /// The names of the chart's results to draw, and the index of the stop with the dot.
+    results: Vec<String>,
+    dot: Option<usize>,
+}
+
+impl Describing {
+    /// `run` is at the time of its link. A link without a figure's parameters gives a plain figure.
+    /// The topic's lessons must be loaded if there is a chart or a readout.
+    pub fn begin(entry: &'static Entry, run: &dyn Player) -> Describing {
+        let (figure, _) = Figure::read(&run.link());
+        let step = figure.step(run);
+        let plan = figure.chart.as_ref().and_then(|name| {
+            let (question, setting) = own_figure::chart_named(entry, name)?;
+            Plan::new(question, setting, Scale::of(question, setting, run, None)?, run)
+        });
+        let description = Description {
+            times: Times::of(&figure, &step, run),
+            shown: step.picture.into(),
+            parts: Parts::named(run.parts(), step.parts),
+            controls: numbers::controls(&figure, run),
+            readouts: AuthorsResult::all(entry, &step, &figure.readouts),
+            chart: None,
+            caption: figure.caption,
+        };
+        let with_job = |plan: Plan| {
+            let job = Job::new(entry, plan.trials(), plan.setting.runs());
+            (plan, job)
+        };
+        Describing {
+            description,
+            dot: plan.as_ref().and_then(|plan| plan.scale.position(run)),
+            chart: plan.map(with_job),
+            results: figure.results,
+        }
+    }
+
+    /// Computes until `is_time_up`, and returns whether there is more to do.
+    pub fn work(&mut self, is_time_up: &dyn Fn() -> bool) -> bool {
+        let Some((_, job)) = &mut self.chart else { return false };
+        job.work(is_time_up);
+        !job.is_done()
+    }
+
+    /// Computes what is left in one piece.
+    pub fn finish(mut self) -> Description {
+        self.work(&|| false);
+        let chart = self.chart.map(|(plan, job)| {
+            let chart = plan.chart(&|trial| job.point(trial), 1.0);
+            chart::Finished::new(chart, plan.note, &self.results, self.dot)
+        });
+        Description { chart, ..self.description }
+    }
+}
+
+impl Description {
+    /// What screen readers call the figure.
+    pub fn title(&self, run: &dyn Player) -> &str {
+        if self.caption.is_empty() { run.meta().title } else { &self.caption }
+    }
+
+    /// The controls' values, and the readouts at the current time of `run`.
+    pub(super) fn numbers_scene(&self, run: &dyn Player, width: f32) -> Option<Scene> {
+        numbers::scene(self, run, width)
+    }
+
+    pub(super) fn has_chart(&self) -> bool {
+        self.chart.is_some()
+    }
+
+    /// The chart, as high as `height` if that is enough.
+    pub(super) fn chart_scene(&self, width: f32, height: Option<f32>) -> Option<Scene> {
+        Some(self.chart.as_ref()?.scene(width, height))
+    }
+
+    pub(super) fn caption_scene(&self, width: f32) -> Scene {
+        caption::scene(&self.caption, width)
+    }
+}

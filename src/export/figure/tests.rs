@@ -1,0 +1,171 @@
+//! A law over all topics: every file has the parts and the numbers of the live figure.
+
+use super::*;
+use crate::explainers::REGISTRY;
+use crate::export::animated::{self, Plays, tests::assert_shows};
+use crate::export::film::{VideoSegment, shots};
+use crate::export::{NamedRun, PictureOptions, sheet};
+use crate::markup::question_chart::{curves, heading};
+use crate::state::tests::open;
+use draw::scene::Shape;
+use draw::sheet::Sheet;
+use explainer::figure::{readouts, suggested};
+use explainer::{View, handout};
+use std::rc::Rc;
+
+const CAPTION: &str = "Ours & <yours>";
+
+fn texts(scene: &Scene) -> Vec<String> {
+    let text = |shape: &Shape| match shape {
+        Shape::Text { text, .. } => Some(text.clone()),
+        _ => None,
+    };
+    scene.shapes().filter_map(text).collect()
+}
+
+fn numbers(scene: &Scene) -> Vec<String> {
+    let mut all = texts(scene);
+    all.retain(|text| text.contains(|letter: char| letter.is_ascii_digit()));
+    all.sort();
+    all
+}
+
+/// A line may wrap at any space.
+fn without_spaces(text: &str) -> String {
+    text.replace(char::is_whitespace, "")
+}
+
+fn drawn(run: &mut dyn Player, options: &PictureOptions) -> Sheet {
+    sheet(&mut [NamedRun { name: "", player: run }], options)
+}
+
+/// A figure of the topic's first question, with every part that the topic can have.
+fn full_figure(entry: &'static Entry) -> String {
+    let question = questions::of(entry).first();
+    let pace = entry.meta.pace;
+    let mut link = question.map_or(entry.meta.first_link(), |question| question.run.clone());
+    link.slug = entry.meta.slug.into();
+    let from = link.at.unwrap_or(0);
+    link.at = Some(from + pace);
+    let (run, _) = (entry.open)(&link);
+    let figure = Figure {
+        caption: CAPTION.into(),
+        controls: suggested(&*run),
+        readouts: readouts::offered(&*run).iter().take(2).map(|it| it.id().into()).collect(),
+        chart: question.and_then(|it| Some(it.chart_name(it.charted_settings().next()?))),
+        plays_from: from,
+        ..Figure::default()
+    };
+    link::write(&figure.link(&link))
+}
+
+/// The live figure's picture at rest, and the words and numbers that the page puts below it.
+fn live(fragment: &str) -> (Scene, Vec<String>) {
+    let mut state = open(fragment);
+    let figure = Figure::of(&state.link()).unwrap();
+    let step = &*Box::leak(Box::new(figure.step(state.run())));
+    state.show_own_figure(step);
+    state.finish_work();
+    handout::refine(&mut **state.runs.iter_mut().next().unwrap());
+
+    let mut below = vec![figure.caption.clone()];
+    let controls = crate::markup::controls::controls(step, state.run()).written();
+    let values =
+        controls.split("</b>").filter_map(|piece| piece.rsplit_once("<b ")?.1.split_once('>'));
+    below.extend(values.map(|(_, value)| value.to_string()));
+    let results = AuthorsResult::all(state.entry, step, &figure.readouts);
+    for result in state.shown_results(&results) {
+        below.extend([result.final_words(), result.now.value + result.now.unit]);
+    }
+    if let Some((question, setting)) =
+        figure.chart.and_then(|name| own_figure::chart_named(state.entry, &name))
+        && let Some(scale) = Scale::of(question, setting, state.run(), None)
+        && let Some(plan) = Plan::new(question, setting, scale, state.run())
+    {
+        let chart = plan.compute(state.entry);
+        below.push(heading(Some(&chart)).replace("**", ""));
+        let html = curves(&chart, plan.scale.position(state.run())).written();
+        let at_dot = html.split("<b>").skip(1).filter_map(|rest| rest.split_once("</b>"));
+        below.extend(at_dot.map(|(value, _)| value.replace("&lt;", "<")));
+    }
+
+    let width = USUAL_WIDTH as f32 - 2.0 * picture_margin(USUAL_WIDTH as f32);
+    let view = View {
+        parts: state.parts(),
+        follow: state.run().followed(),
+        ..View::sized(width, own_figure::picture_height(width))
+    };
+    (state.runs.first_mut().scene(&view), below)
+}
+
+#[test]
+fn every_file_has_the_parts_and_numbers_of_the_live_figure() {
+    for entry in testkit::tier::sample(REGISTRY) {
+        let fragment = full_figure(entry);
+        let (picture, below) = live(&fragment);
+        let mut run = open(&fragment).runs.copies().remove(0);
+        let describe = |run: &dyn Player| Describing::begin(entry, run).finish();
+        let figure = Rc::new(describe(&*run));
+        let frames =
+            shots(&[VideoSegment::of_figure(figure.times, 100)], animated::FRAMES_PER_SECOND);
+        assert_eq!(frames.last().unwrap().at, figure.times.to, "{fragment}");
+        let recording = animated::of_figure(&mut *run, figure.clone(), USUAL_WIDTH);
+        let svg = recording.svg("", Plays::InALoop, "");
+        let file = roxmltree::Document::parse(&svg).unwrap();
+
+        // A GIF has these frames, and a PNG the last one.
+        let options = PictureOptions::of_figure(figure.clone(), USUAL_WIDTH);
+        let mut ms = 0;
+        for frame in frames {
+            frame.go_to(&mut *run);
+            assert_shows(&file, ms, &drawn(&mut *run, &options), &fragment);
+            ms += frame.hold / sim::MS;
+        }
+        let still = drawn(&mut *run, &options);
+        assert_eq!(numbers(&still.parts[0].scene), numbers(&picture), "{fragment}");
+
+        let slide = PictureOptions { width: 1280, height: Some(720), ..options.clone() };
+        let phone = PictureOptions { width: 360, ..options.clone() };
+        for sheet in [still, drawn(&mut *run, &slide), drawn(&mut *run, &phone)] {
+            let parts = sheet.parts[1..].iter().flat_map(|part| texts(&part.scene));
+            let written = without_spaces(&parts.collect::<String>());
+            for words in &below {
+                assert!(written.contains(&without_spaces(words)), "{fragment} lacks {words}");
+            }
+            let bottom =
+                sheet.parts.iter().map(|part| part.y + part.scene.height).fold(0.0, f32::max);
+            assert!(bottom * sheet.scale <= sheet.height as f32 + 1.0, "{fragment} is cut off");
+        }
+    }
+}
+
+#[test]
+fn a_file_has_no_buttons_and_no_passing_traffic() {
+    for (fragment, words) in [
+        ("#/latency", "Start anew"),
+        ("#/kafka?t=5&picture.layers=coordinator", "+ add"),
+        ("#/hash-ring?servers=4&lookups=600&t=2.8", "lookup"),
+    ] {
+        let mut state = open(fragment);
+        let view = View { parts: state.parts(), ..View::sized(800.0, 500.0) };
+        let run = state.runs.first_mut();
+        assert!(texts(&run.scene(&view)).contains(&words.into()), "{fragment}");
+        let in_file = run.scene(&View { is_export: true, ..view });
+        assert!(!texts(&in_file).contains(&words.into()), "{fragment}");
+    }
+}
+
+#[test]
+fn a_figure_plays_from_its_start_to_its_moment_in_at_most_half_a_minute() {
+    let times = |fragment: &str| {
+        let state = open(fragment);
+        Describing::begin(state.entry, state.run()).finish().times
+    };
+    let second = sim::SECOND;
+    assert_eq!(
+        times("#/hash-ring?servers=4&do=4s:add&t=6&figure.from=3s"),
+        Times { from: 3 * second, to: 6 * second, opening: 6 * second, pace: second }
+    );
+    let long = times("#/hash-ring?do=100s:add&figure=start&figure.from=3s");
+    assert!(long.opening == long.from && long.to > 100 * second && long.pace == 4 * second);
+}
