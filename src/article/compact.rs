@@ -2,19 +2,16 @@
 //! on each line: invisible shapes are dropped, each distinct style becomes a CSS class, and a shape
 //! that occurs several times is defined once and placed with `<use>`.
 
+use crate::export::path_data::{self, Tenths, number};
 use crate::export::xml;
 use draw::scene::Token;
 use draw::sheet::Sheet;
 use draw::svg;
 use draw::theme::Theme;
-use std::fmt::Write;
 
 /// The attributes that say where a shape is and which form it has. All others say how it is
 /// painted.
 const GEOMETRY: [&str; 9] = ["x", "y", "cx", "cy", "width", "height", "r", "rx", "d"];
-
-/// A point or a length in tenths of a pixel, as `draw::svg` rounds them.
-type Tenths = i64;
 
 /// A shape without its place.
 struct Form {
@@ -138,18 +135,13 @@ impl Form {
     /// The place and form of a rectangle, a circle, or a path of lines and curves.
     fn read(tag: &str, class: usize, geometry: &[(&str, &str)]) -> Option<([Tenths; 2], Form)> {
         let text = geometry.iter().map(|(_, value)| *value).collect::<Vec<_>>().join(" ");
-        let commands: String = text.chars().filter(char::is_ascii_alphabetic).collect();
-        let has_other_commands = commands.contains(|letter| !"MLCz".contains(letter));
         // The background begins with its width: it has no position.
         let (first_attribute, _) = geometry.first()?;
-        if tag == "text" || has_other_commands || *first_attribute == "width" {
+        if tag == "text" || *first_attribute == "width" {
             return None;
         }
 
-        let words = text.split(|letter: char| letter == ' ' || letter.is_ascii_alphabetic());
-        let numbers: Vec<_> = words
-            .filter_map(|word| Some((word.parse::<f64>().ok()? * 10.0).round() as Tenths))
-            .collect();
+        let (commands, numbers) = path_data::read(&text)?;
         let (at, lengths) = numbers.split_first_chunk::<2>()?;
         let numbers = match tag {
             "path" => {
@@ -179,41 +171,9 @@ impl Form {
         let geometry = match &*self.tag {
             "rect" => attributes(&["x", "y", "width", "height", "rx"]),
             "circle" => attributes(&["cx", "cy", "r"]),
-            _ => format!(" d=\"{}\"", self.path(at)),
+            _ => format!(" d=\"{}\"", path_data::relative(&self.commands, &self.numbers, at)),
         };
         format!("<{}{id}{geometry} class=\"{}\"/>", self.tag, name(self.class))
-    }
-
-    /// The path's `d` attribute, with relative commands, whose numbers are short.
-    fn path(&self, [x, y]: [Tenths; 2]) -> String {
-        let mut out = String::new();
-        let mut points = self.numbers.chunks_exact(2).map(|point| [point[0] + x, point[1] + y]);
-        let mut pen = [0, 0];
-        let mut start = [0, 0];
-        for command in self.commands.chars() {
-            out.push(command.to_ascii_lowercase());
-            let from = pen;
-            let count = match command {
-                'z' => 0,
-                'C' => 3,
-                _ => 1,
-            };
-            for point in points.by_ref().take(count) {
-                for step in [point[0] - from[0], point[1] - from[1]] {
-                    // A minus sign or a command's letter already separates two numbers.
-                    let space =
-                        if step < 0 || out.ends_with(char::is_alphabetic) { "" } else { " " };
-                    let _ = write!(out, "{space}{}", number(step));
-                }
-                pen = point;
-            }
-            match command {
-                'M' => start = pen,
-                'z' => pen = start,
-                _ => {}
-            }
-        }
-        out
     }
 }
 
@@ -237,10 +197,6 @@ fn variable(token: Token) -> String {
 fn name(index: usize) -> String {
     let first = if index < 26 { String::new() } else { name(index / 26) };
     format!("{first}{}", char::from(b'a' + (index % 26) as u8))
-}
-
-fn number(tenths: Tenths) -> String {
-    (tenths as f64 / 10.0).to_string()
 }
 
 #[cfg(test)]

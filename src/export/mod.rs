@@ -11,6 +11,7 @@ pub mod file_name;
 pub mod film;
 pub mod hosted;
 pub mod pasted_code;
+pub mod path_data;
 mod pictures;
 pub mod placeholder;
 pub mod png;

@@ -1,6 +1,7 @@
 //! Turns shapes into SVG elements that can be compared between frames. Each shape is moved to the
 //! origin before `draw::svg` writes it, so that it is the same element wherever it is.
 
+use crate::export::{path_data, xml};
 use crate::thumbnails::with_fewer_dots;
 use draw::scene::{Cloud, Layer, Scene, Seg, Shape};
 use draw::sheet::{Placed, Sheet};
@@ -83,9 +84,12 @@ impl Element {
         let content = rest.strip_suffix("</text>").unwrap_or_default().into();
         let mut element =
             Element { tag: tag.into(), fixed: String::new(), content, animated: Vec::new(), at };
-        for (name, value) in crate::export::xml::attributes(attributes) {
+        for (name, value) in xml::attributes(attributes) {
             if let Some(name) = ANIMATED.into_iter().find(|known| *known == name) {
-                element.animated.push((name, value.into()));
+                let path = if name == "d" { path_data::read(value) } else { None };
+                let short =
+                    path.map(|(letters, points)| path_data::relative(&letters, &points, [0, 0]));
+                element.animated.push((name, short.unwrap_or_else(|| value.into())));
             } else if !POSITIONS.contains(&name) {
                 element.fixed += &format!(" {name}=\"{value}\"");
             }

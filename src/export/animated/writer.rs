@@ -6,6 +6,7 @@
 use super::Plays;
 use super::element::Element;
 use super::tracks::{Track, Tracks};
+use crate::export::path_data;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
@@ -119,7 +120,7 @@ impl<'a> Writer<'a> {
                 attributes += &format!(" {name}=\"{value}\"");
             }
         }
-        let [x, y] = at.map(|tenths| f64::from(tenths) / 10.0);
+        let [x, y] = at.map(|tenths| path_data::number(tenths.into()));
         let start = format!("<{tag}{fixed}{attributes} transform=\"translate({x} {y})\"");
         if content.is_empty() && animations.is_empty() {
             start + "/>"
