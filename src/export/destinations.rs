@@ -26,6 +26,16 @@ pub enum Form {
     PictureAndLink,
 }
 
+/// The picture that a Markdown code shows.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum MarkdownPicture {
+    #[default]
+    Png,
+    AnimatedSvg,
+    /// The topic's card on this site, which needs no file.
+    Card,
+}
+
 impl Form {
     /// Whether readers can play the figure in the other page.
     pub fn is_live(self) -> bool {
@@ -42,7 +52,13 @@ impl Form {
 
     /// What the author pastes. `file_stem` names the saved figure or picture, without its
     /// extension.
-    pub fn code(self, figure: &Figure, placeholder: &Placeholder, file_stem: &str) -> String {
+    pub fn code(
+        self,
+        figure: &Figure,
+        placeholder: &Placeholder,
+        picture: MarkdownPicture,
+        file_stem: &str,
+    ) -> String {
         match self {
             Form::Element => placeholder.element(figure),
             Form::Shortcode => shortcode(figure, placeholder),
@@ -55,7 +71,11 @@ impl Form {
             }
             Form::SingleFile => figure.iframe_of_file(),
             Form::Address => figure.source(),
-            Form::Markdown => figure.markdown(Some(&format!("{file_stem}.png"))),
+            Form::Markdown => match picture {
+                MarkdownPicture::Png => figure.markdown(Some(&format!("{file_stem}.png"))),
+                MarkdownPicture::AnimatedSvg => figure.markdown(Some(&format!("{file_stem}.svg"))),
+                MarkdownPicture::Card => figure.markdown(None),
+            },
             Form::PictureAndLink => figure.live_address(),
         }
     }
@@ -156,7 +176,8 @@ pub const DESTINATIONS: [Destination; 16] = [
     Destination {
         name: "A README, or other Markdown",
         form: Form::Markdown,
-        advice: "This is a picture that links to your run. Save the picture beside your text.",
+        advice: "This is a picture that links to your run. Save the picture beside your text. \
+                 Under “Code”, you can choose one that moves.",
     },
     Destination {
         name: "Google Slides",

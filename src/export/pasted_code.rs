@@ -1,7 +1,7 @@
 //! Reads a figure back from any code that the editor gives, also after a site's build has minified
 //! it.
 
-use super::destinations::Form;
+use super::destinations::{Form, MarkdownPicture};
 use super::draft::{Content, Options, Size};
 use explainer::{figure, formats};
 use link::Link;
@@ -27,6 +27,7 @@ pub struct Published {
     /// The poster's URL, or empty.
     pub poster: String,
     pub has_moving_poster: bool,
+    pub picture: MarkdownPicture,
 }
 
 /// The code may be a saved figure's file, the `<moving-parts>` element, an iframe, a link in HTML
@@ -63,8 +64,18 @@ pub fn read(
         page: page_of(&address).into(),
         poster: element.text("poster").into(),
         has_moving_poster: element.get("poster-plays").is_some(),
+        picture: markdown_picture(text),
     };
     Ok((link, published))
+}
+
+/// Reads the picture's URL in `[![title](picture)](link)`.
+fn markdown_picture(text: &str) -> MarkdownPicture {
+    match text.rsplit("](").nth(1).unwrap_or_default() {
+        picture if picture.ends_with(".svg)") => MarkdownPicture::AnimatedSvg,
+        picture if picture.contains("/cards/") => MarkdownPicture::Card,
+        _ => MarkdownPicture::Png,
+    }
 }
 
 /// An address without its query and fragment.

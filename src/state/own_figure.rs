@@ -30,8 +30,10 @@ pub struct Times {
 impl Times {
     /// `step` is the figure's, and `run` is at the time of its link.
     pub fn of(figure: &Figure, step: &Step, run: &dyn Player) -> Times {
-        let from = step.link().at.unwrap_or(0);
-        let to = if run.is_playable() { step.until.max(from) } else { from };
+        let (from, to) = match step.link().at.unwrap_or(0) {
+            from if run.is_playable() => (from, step.until.max(from)),
+            _ => (run.now(), run.now()),
+        };
         let opening = if figure.opens == Opens::Start { from } else { run.now() };
         let usual_pace = run.meta().pace.max(1);
         let speed = ((to - from) / usual_pace).div_ceil(LONGEST_SECONDS).max(1);
@@ -52,8 +54,9 @@ impl PageState {
         // The cast turns a negative number into 0, and a huge one into the greatest.
         let played = (seconds * SECOND as f64) as Micros;
         let at = times.from.saturating_add(played.saturating_mul(times.pace) / SECOND);
+        let is_looping = self.playback.is_playing() && self.environment.frame.again;
         self.pause_at(at.min(times.to));
-        if at < times.to {
+        if at < times.to || is_looping {
             self.play();
         }
     }

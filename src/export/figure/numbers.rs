@@ -26,7 +26,7 @@ pub fn scene(figure: &Description, run: &dyn Player, width: f32) -> Option<Scene
         numbers.push((label.clone(), value.clone(), None));
     }
     for readout in &figure.readouts {
-        let shown = readout.in_authors_run(run, run.now() >= figure.times.to);
+        let shown = readout.in_authors_run(run, run.now() == figure.times.to);
         let value = format!("{} {}", shown.now.value, shown.now.unit);
         let name = capitalised(&readout.at_rest.name);
         numbers.push((name, value.trim_end().into(), Some(shown.final_words())));

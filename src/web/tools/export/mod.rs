@@ -12,6 +12,7 @@ mod picture_tab;
 mod poster_pictures;
 mod range;
 mod readouts_tab;
+mod slices;
 mod state;
 mod subject;
 
@@ -30,18 +31,19 @@ pub enum Tab {
     #[default]
     Picture,
     Film,
+    /// The tab `Film`, with that kind chosen.
+    AnimatedSvg,
     Readouts,
     QrCode,
 }
 
-/// A future that resolves to an export's status message.
-type ResultText = Pin<Box<dyn Future<Output = String>>>;
+type Pending<T> = Pin<Box<dyn Future<Output = T>>>;
 
 /// The entry points of the lazily loaded WebAssembly module.
 struct ExportModule {
     panel: fn(Option<Tab>) -> AnyView,
-    save_moment: fn(PageContext, String) -> ResultText,
-    poster_pictures: fn(PageContext, Option<Times>) -> JsValue,
+    save_moment: fn(PageContext, String) -> Pending<String>,
+    poster_pictures: fn(PageContext, Option<Times>) -> Pending<JsValue>,
 }
 
 #[wasm_split(export, fallible)]
@@ -49,7 +51,7 @@ fn export_module() -> Result<ExportModule, SplitLoaderError> {
     Ok(ExportModule {
         panel: |first_tab| view! { <Panel first_tab /> }.into_any(),
         save_moment: |page, name| Box::pin(moment::save_moment(page, name)),
-        poster_pictures: poster_pictures::pictures,
+        poster_pictures: |page, times| Box::pin(poster_pictures::pictures(page, times)),
     })
 }
 
@@ -64,7 +66,10 @@ pub async fn save_moment(page: PageContext, name: String) -> String {
 /// The page's pictures as SVG, for its poster; `null` if the code cannot be loaded. With
 /// `times`, they play these once.
 pub async fn poster_pictures(page: PageContext, times: Option<Times>) -> JsValue {
-    export_module().await.map_or(JsValue::NULL, |module| (module.poster_pictures)(page, times))
+    match export_module().await {
+        Ok(module) => (module.poster_pictures)(page, times).await,
+        Err(_) => JsValue::NULL,
+    }
 }
 
 #[component]

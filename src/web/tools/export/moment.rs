@@ -42,6 +42,10 @@ pub async fn draw(
     if let Subject::Figure(figure) = &subject {
         let (names, mut copies) =
             page.with_untracked(|state| (state.run_titles(), state.runs.copies()));
+        if copies.is_empty() {
+            // The editor has been closed while the chart was computed.
+            return Err(String::new());
+        }
         for run in &mut copies {
             run.seek(figure.times.opening);
             handout::refine(&mut **run);

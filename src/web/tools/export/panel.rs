@@ -1,6 +1,7 @@
 //! The export panel's tabs and status line.
 
 use super::Tab;
+use super::film::Kind;
 use super::film_tab::FilmTab;
 use super::picture_tab::PictureTab;
 use super::readouts_tab::ReadoutsTab;
@@ -23,6 +24,10 @@ pub fn Panel(first_tab: Option<Tab>) -> impl IntoView {
     let export = Export::new(page);
     provide_context(export);
     let open_tab = RwSignal::new(first_tab);
+    if first_tab == Some(Tab::AnimatedSvg) {
+        export.choose(|choices| &mut choices.film_kind, Kind::Svg);
+        open_tab.set(Some(Tab::Film));
+    }
     let is_playable = page.with_untracked(|state| state.run().is_playable());
     let tabs = TABS.into_iter().filter(|(tab, _)| is_playable || *tab != Tab::Film);
 
@@ -37,7 +42,7 @@ pub fn Panel(first_tab: Option<Tab>) -> impl IntoView {
     });
     let content = move |tab| match tab {
         Some(Tab::Picture) => view! { <PictureTab /> }.into_any(),
-        Some(Tab::Film) => view! { <FilmTab /> }.into_any(),
+        Some(Tab::Film | Tab::AnimatedSvg) => view! { <FilmTab /> }.into_any(),
         Some(Tab::Readouts) => view! { <ReadoutsTab /> }.into_any(),
         Some(Tab::QrCode) => view! { <QrCode address=export.address() /> }.into_any(),
         None => ().into_any(),

@@ -108,9 +108,11 @@ async fn draw_as_chosen(export: Export, choices: &Choices) -> Option<Sheet> {
 fn save_svg(export: Export) {
     let choices = export.choices.get_untracked();
     let title = export.page.with_untracked(|state| state.run().meta().title);
+    let name = export.file_name(".svg");
     spawn_local(async move {
         let Some(sheet) = draw_as_chosen(export, &choices).await else { return };
-        export.save_text(".svg", "image/svg+xml", &draw::svg::sheet(&sheet, choices.theme, title));
+        let text = draw::svg::sheet(&sheet, choices.theme, title);
+        export.say(&download_status(&name, browser::save(&name, "image/svg+xml", &text)));
     });
 }
 

@@ -1,17 +1,14 @@
 //! Finds out what an export of the page shows: the figure of its link, or else its pictures.
 
+use super::slices::Slices;
 use crate::export::Subject;
 use crate::export::figure::{Describing, Description};
-use crate::web::dom::{browser, hosting};
+use crate::web::dom::hosting;
 use crate::web::loading::topics;
 use crate::web::state::{PageContext, PageState};
 use explainer::figure::Figure;
-use gloo_timers::future::TimeoutFuture;
 use std::cell::RefCell;
 use std::rc::Rc;
-
-/// How long a chart is computed before the browser gets a turn.
-const SLICE_MS: f64 = 16.0;
 
 thread_local! {
     /// The latest figure with its link, because each change of an option asks for it again.
@@ -41,12 +38,9 @@ async fn described(page: PageContext, figure: Figure) -> Result<Rc<Description>,
     // The page may have been closed meanwhile.
     let begin = |state: &PageState| Some(Describing::begin(state.entry, state.run()));
     let mut describing = page.with_untracked(begin).ok_or_else(String::new)?;
-    loop {
-        let deadline = browser::now_ms() + SLICE_MS;
-        if !describing.work(&|| browser::now_ms() >= deadline) {
-            break;
-        }
-        TimeoutFuture::new(0).await;
+    let mut slices = Slices::begin();
+    while describing.work(&|| slices.is_due()) {
+        slices.pause_if_due().await;
     }
     let description = Rc::new(describing.finish());
     LATEST.set(Some((link, description.clone())));

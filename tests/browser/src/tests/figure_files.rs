@@ -92,13 +92,15 @@ fn wait_for_screen(page: &Page, host: &Host, is_wanted: &dyn Fn(&[u8]) -> bool) 
 }
 
 fn an_animated_svg_plays_in_an_image_and_rests(page: &mut Page) -> Result<()> {
-    open_editor(page, JOIN, "SVG")?;
-    page.press(".figure-editor", "Film")?;
-    choose(page, "Kind", "Animated SVG")?;
+    open_editor(page, JOIN, "Code")?;
+    choose(page, "Where it goes", "A README")?;
+    choose(page, "Picture", "an animated SVG")?;
+    page.press(".editor-foot", "Make the SVG")?;
     page.wait_text(".take", "light or dark")?;
     page.press(".figure-editor", "Make the film")?;
     let (name, svg) = saved_text(page, 0)?;
-    equal("the name", name.as_str(), "hash-ring-join.svg")?;
+    let code = figure_editor::code(page)?;
+    ensure!(code.starts_with(&format!("[![Join]({name})](")), "{name} is not in {code}");
 
     let host = Host::new(page, &html("", "<img alt=Join>"))?;
     fs::write(host.folder.join("still.svg"), &svg)?;

@@ -7,7 +7,7 @@ use super::source::Pasted;
 use super::state::use_editor;
 use super::upload::AddressField;
 use super::{figure_file, html_parser};
-use crate::export::destinations::Form;
+use crate::export::destinations::{Form, MarkdownPicture};
 use crate::export::hosted::Upload;
 use crate::export::pasted_code;
 use crate::web::dom::owned::{Tasks, effect};
@@ -26,23 +26,28 @@ const FROM_A_FILE: &str = "This code has the whole lesson in it. To keep the les
 #[component]
 pub fn CodePane() -> impl IntoView {
     let editor = use_editor();
-    let options =
-        options_of(&[(false, "this moment, saved as a file"), (true, "the explainer’s card")]);
-    let on_choose = move |uses_card| _ = editor.uses_card.set(uses_card);
+    let mut options = options_of(&[(MarkdownPicture::Png, "this moment, saved as a file")]);
+    if editor.is_playable {
+        options.push((MarkdownPicture::AnimatedSvg, "an animated SVG".into()));
+    }
+    if editor.upload == Upload::Site {
+        options.push((MarkdownPicture::Card, "the explainer’s card".into()));
+    }
+    let chosen = move || editor.markdown_picture.get();
+    let on_choose = move |picture| _ = editor.markdown_picture.set(picture);
     let has_own_lesson = move || {
         editor.form() == Form::Element
             && editor.embedded_lesson().is_some_and(|lesson| lesson.own.is_some())
     };
     let is_busy = move || editor.is_measuring().to_string();
-    let has_card = move || editor.form() == Form::Markdown && editor.upload == Upload::Site;
     view! {
         <AddressField />
         <PosterFolderField />
         <section>
             <h3>"Your code"</h3>
             <CodeField label="Code" rows=7 code=move || editor.code() attr:aria-busy=is_busy />
-            <Row title="Picture" attr:hidden=move || !has_card()>
-                <DropDown label="Picture" options chosen=move || editor.uses_card.get() on_choose />
+            <Row title="Picture" attr:hidden=move || editor.form() != Form::Markdown>
+                <DropDown label="Picture" options chosen on_choose />
             </Row>
             <p class="soft" hidden=move || !has_own_lesson()>{FROM_A_FILE}</p>
             <Weight />

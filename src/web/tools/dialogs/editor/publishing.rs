@@ -7,7 +7,7 @@
 use super::edited_run::EditedRun;
 use super::state::{Editor, Pane, use_editor};
 use super::{figure_file, options};
-use crate::export::destinations::{DESTINATIONS, Form};
+use crate::export::destinations::{DESTINATIONS, Form, MarkdownPicture};
 use crate::export::draft::{Content, Size};
 use crate::export::file_name;
 use crate::web::dom::signal::State;
@@ -50,10 +50,8 @@ impl Editor {
             width,
             height,
         };
-        match self.form() {
-            Form::Markdown if self.uses_card.get() => figure.markdown(None),
-            form => form.code(&figure, &self.placeholder(), &self.file_stem()),
-        }
+        let picture = self.markdown_picture.get();
+        self.form().code(&figure, &self.placeholder(), picture, &self.file_stem())
     }
 
     pub fn copy(self, text: String) {
@@ -141,8 +139,12 @@ fn Results() -> impl IntoView {
     let has_no_file = move || !is_live() || site::is_single_file();
     let has_no_poster = move || !editor.can_have_poster();
     let is_saving_picture = State::new(false);
-    let make_gif = move || {
-        editor.export_tab.set(Tab::Film);
+    let needs_svg = move || {
+        editor.form() == Form::Markdown
+            && editor.markdown_picture.get() == MarkdownPicture::AnimatedSvg
+    };
+    let make_film = move || {
+        editor.export_tab.set(if needs_svg() { Tab::AnimatedSvg } else { Tab::Film });
         editor.open(Pane::Export);
     };
     let copy_label = Memo::new(move |_| match editor.form() {
@@ -168,7 +170,7 @@ fn Results() -> impl IntoView {
                 on_press=move || editor.save_figure()
                 attr:hidden=has_no_file
             />
-            <div class="contents" hidden=is_live>
+            <div class="contents" hidden=move || is_live() || needs_svg()>
                 <ResultButton
                     label="Save the picture"
                     on_press=move || _ = is_saving_picture.set(true)
@@ -180,8 +182,8 @@ fn Results() -> impl IntoView {
                 </Show>
             </div>
             <ResultButton
-                label="Make a GIF"
-                on_press=make_gif
+                label=move || if needs_svg() { "Make the SVG" } else { "Make a GIF" }
+                on_press=make_film
                 attr:hidden=move || is_live() || !editor.is_playable
             />
             <ResultButton label=move || copy_label.get() on_press=copy class:primary=true />

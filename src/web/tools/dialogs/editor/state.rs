@@ -7,7 +7,7 @@
 use super::poster::Poster;
 use super::source::{Pasted, Source};
 use super::upload;
-use crate::export::destinations::{DESTINATIONS, Destination, Form};
+use crate::export::destinations::{DESTINATIONS, Destination, Form, MarkdownPicture};
 use crate::export::draft::{CAPTION, Content, Draft, apply_renames};
 use crate::export::hosted::Upload;
 use crate::web::dom::owned::{Timer, effect};
@@ -61,8 +61,7 @@ pub struct Editor {
     pub poster: Poster,
     pub pane: State<Pane>,
     pub export_tab: State<Tab>,
-    /// Whether Markdown shows the topic's card instead of a saved picture.
-    pub uses_card: State<bool>,
+    pub markdown_picture: State<MarkdownPicture>,
     /// The message in the footer.
     pub status: State<String>,
     /// The figure as this editor has last saved it. `None` until the author changes something.
@@ -103,7 +102,7 @@ impl Editor {
             poster: Poster::new(),
             pane: State::new(Pane::Edit),
             export_tab: State::new(Tab::Picture),
-            uses_card: State::new(false),
+            markdown_picture: State::new(pasted.as_ref().map(|it| it.picture).unwrap_or_default()),
             status: State::new(String::new()),
             stored: State::new(stored),
             text_fields: StoredValue::new_local(Vec::new()),

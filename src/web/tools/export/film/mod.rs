@@ -11,6 +11,7 @@ pub use planning::plan;
 pub use video::video_kind;
 
 use super::hidden_canvas::HiddenCanvas;
+use super::slices::Slices;
 use crate::export::animated::{self, Plays, Recording};
 use crate::export::film::VideoFrame;
 use crate::export::{self, NamedRun, PictureOptions, Subject};
@@ -23,14 +24,11 @@ use draw::scene::Token;
 use draw::sheet::Sheet;
 use draw::theme::Theme;
 use explainer::{Lesson, Parts, Player, Step, handout};
-use gloo_timers::future::TimeoutFuture;
 use sim::{Micros, time};
 use web_sys::Blob;
 
 /// The largest size of a film's file, in bytes.
 const MAX_BYTES: usize = 48 << 20;
-/// How long the export runs before it yields to the browser, in milliseconds.
-const SLICE_MS: f64 = 16.0;
 const VIDEO_RATE: u64 = 30;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -184,8 +182,7 @@ impl FilmedRuns {
 
 /// Yields to the browser every few milliseconds during an export, and checks for cancellation.
 struct Yielder<'a> {
-    /// When the current time slice began, in milliseconds.
-    since: f64,
+    slices: Slices,
     /// Receives the progress from 0 to 1, and returns `false` to cancel.
     on_progress: &'a dyn Fn(f64) -> bool,
 }
@@ -194,10 +191,7 @@ impl Yielder<'_> {
     /// Yields to the browser if the time slice is used up. `done` is the export's progress. Fails
     /// if the export was cancelled.
     async fn pause_if_due(&mut self, done: f64) -> Result<(), FilmError> {
-        if browser::now_ms() - self.since > SLICE_MS {
-            TimeoutFuture::new(0).await;
-            self.since = browser::now_ms();
-        }
+        self.slices.pause_if_due().await;
         if (self.on_progress)(done) { Ok(()) } else { Err(FilmError::Cancelled) }
     }
 }
@@ -237,7 +231,7 @@ pub async fn make(plan: Plan, on_progress: &dyn Fn(f64) -> bool) -> Result<Film,
 }
 
 async fn svg(mut plan: Plan, on_progress: &dyn Fn(f64) -> bool) -> Result<Film, FilmError> {
-    let mut yielder = Yielder { since: browser::now_ms(), on_progress };
+    let mut yielder = Yielder { slices: Slices::begin(), on_progress };
     let mut recording = Recording::default();
     let pictures = plan.pictures();
     for (index, shot) in std::mem::take(&mut plan.shots).into_iter().enumerate() {
@@ -260,7 +254,7 @@ async fn gif(mut plan: Plan, on_progress: &dyn Fn(f64) -> bool) -> Result<Film, 
     let (width, height) = plan.size;
     let canvas = HiddenCanvas::new(width, height).ok_or_else(|| impossible(NO_ROOM))?;
     let mut gif = Gif::new(width as u16, height as u16, palette(&plan.counts, plan.request.theme))?;
-    let mut yielder = Yielder { since: browser::now_ms(), on_progress };
+    let mut yielder = Yielder { slices: Slices::begin(), on_progress };
 
     let shot_count = plan.shots.len().max(1) as f64;
     for (index, shot) in std::mem::take(&mut plan.shots).into_iter().enumerate() {

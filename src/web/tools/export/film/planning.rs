@@ -10,9 +10,9 @@ use super::{
 };
 use crate::export::PictureOptions;
 use crate::export::film::{VideoFrame, VideoSegment, count, length, rate, shots};
-use crate::web::dom::browser;
 use crate::web::state::PageContext;
 use crate::web::tools::export::hidden_canvas::HiddenCanvas;
+use crate::web::tools::export::slices::Slices;
 use crate::web::tools::export::subject;
 use draw::gif::Gif;
 use draw::palette::Counts;
@@ -34,7 +34,7 @@ pub async fn plan(
     request: FilmRequest,
     on_progress: &dyn Fn(f64) -> bool,
 ) -> Result<Plan, FilmError> {
-    let mut yielder = Yielder { since: browser::now_ms(), on_progress };
+    let mut yielder = Yielder { slices: Slices::begin(), on_progress };
     let mut runs = FilmedRuns::new(page, request.span);
     let segments = film_segments(&mut runs, &request, &mut yielder).await?;
     let length = checked_length(&segments, request.kind)?;
