@@ -365,7 +365,7 @@ fn the_code_from_share_works(page: &mut Page) -> Result<()> {
     }
     ensure!(
         markdown.starts_with("[![How many replicas")
-            && markdown.contains("](quorum-12.4ms.png)](http"),
+            && markdown.contains("](quorum-w-1-r-1-write-read-12.4ms.png)](http"),
         "{markdown}"
     );
     let host = Host::open(page, &html("", &element))?;
