@@ -4,12 +4,10 @@ import argparse
 from collections.abc import Callable, Collection
 from dataclasses import MISSING, dataclass, field, fields
 from pathlib import Path
-from typing import Any, Self, TypeVar
-
-T = TypeVar("T")
+from typing import Any, Self
 
 
-def option(read: Callable[[str], T], about: str, default: Any = MISSING, choices: Collection[T] | None = None) -> T:
+def option[T](read: Callable[[str], T], about: str, default: Any = MISSING, choices: Collection[T] | None = None) -> T:
     """Declares a field of `Options` as `--NAME`. An option without a default is required."""
     presence = {"required": True} if default is MISSING else {"default": default}
     declared: T = field(metadata={"type": read, "help": about, "choices": choices, **presence})

@@ -17,7 +17,7 @@ def installed(folder: Path) -> set[str]:
 def install(cache: Path, *packages: str) -> Path:
     """Installs each `name@version` unless it is there. Returns the folder that contains `node_modules`."""
     if not (shutil.which("node") and shutil.which("npm")):
-        sys.exit("This recorder needs Node.js 20 or later, with npm. Install it, and try again.")
+        sys.exit("This recorder needs Node.js 26 or later, with npm. Install it, and try again.")
     folder = cache / "npm"
     if not installed(folder).issuperset(packages):
         folder.mkdir(parents=True, exist_ok=True)

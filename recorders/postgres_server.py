@@ -81,10 +81,10 @@ class Server:
         finally:
             self.stop("fast")
 
-    def copy(self, original: "Server") -> None:
+    def copy(self, original: Server) -> None:
         run("cp", "-Rp", original.folder, self.folder)
 
-    def follow(self, primary: "Server") -> None:
+    def follow(self, primary: Server) -> None:
         self.configure(f"primary_conninfo = '{primary.address} application_name={self.folder.name}'")
         (self.folder / "standby.signal").touch()
 

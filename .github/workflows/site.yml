@@ -19,7 +19,7 @@ concurrency:
 
 env:
   # The project's own version. In CI every lint is an error, and a newer compiler has new lints.
-  RUSTUP_TOOLCHAIN: "1.95"
+  RUSTUP_TOOLCHAIN: "1.100"
   # AppArmor stops the runner's `chromium`: https://github.com/actions/runner-images/issues/12096
   CHROMIUM: /usr/bin/google-chrome
 
@@ -49,9 +49,12 @@ jobs:
       # Some of the recorders' packages have no wheels for the newest Python.
       - uses: actions/setup-python@v6
         with:
-          python-version: "3.11"
+          python-version-file: .python-version
           cache: pip
           cache-dependency-path: topics/*/recorder/requirements.txt
+      - uses: actions/setup-node@v6
+        with:
+          node-version-file: package.json
       - run: .ci/lint
 
   quick:
@@ -63,6 +66,9 @@ jobs:
         with:
           persist-credentials: false
       - uses: ./.github/actions/rust
+      - uses: actions/setup-node@v6
+        with:
+          node-version-file: package.json
       - run: cargo xtask test
 
   pure:
@@ -87,6 +93,9 @@ jobs:
         with:
           persist-credentials: false
       - uses: ./.github/actions/rust
+      - uses: actions/setup-node@v6
+        with:
+          node-version-file: package.json
       - env:
           PART: ${{ github.ref_type == 'tag' && 'page' || 'release' }}
           # Only main has an address. A tag's files work on any host.

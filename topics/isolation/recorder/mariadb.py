@@ -59,7 +59,7 @@ class Client:
 
 
 class MariaDbSession(Session):
-    def __init__(self, server: "MariaDb") -> None:
+    def __init__(self, server: MariaDb) -> None:
         self.server = server
         self.client = Client(server.port)
 

@@ -25,7 +25,7 @@ class Play:
     def __enter__(self) -> Self:
         return self
 
-    def __exit__(self, kind: type | None, error: BaseException | None, trace: TracebackType | None) -> None:
+    def __exit__(self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None) -> None:
         """Leaves no transaction open, even if the schedule was given up."""
         for number, (_, answer) in self.blocked.items():
             while not answer.done():

@@ -7,9 +7,9 @@ from play import Play
 
 # How often each kind of statement occurs. A schedule takes one of these mixes.
 USUAL_KINDS = {
-    **{"read": 6, "read_range": 3, "read_where": 4},
-    **{"lock": 6, "lock_range": 4, "lock_where": 2, "lock_first": 1},
-    **{"set": 6, "set_if": 3, "add": 6, "add_where": 4, "insert": 7, "delete": 3, "delete_where": 2},
+    "read": 6, "read_range": 3, "read_where": 4,
+    "lock": 6, "lock_range": 4, "lock_where": 2, "lock_first": 1,
+    "set": 6, "set_if": 3, "add": 6, "add_where": 4, "insert": 7, "delete": 3, "delete_where": 2,
 }
 READS_AND_WRITES = {"read": 8, "read_range": 3, "read_where": 3, "set": 5, "add": 3, "insert": 3, "delete": 1}
 ROWS_COME_AND_GO = {**USUAL_KINDS, "insert": 22, "delete": 12}

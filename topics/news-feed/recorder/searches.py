@@ -1,6 +1,6 @@
 """Asks NetworkX for shortest paths, mutual friends and cuts in random graphs of several families."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from itertools import combinations
 from random import Random
 from typing import Any
@@ -19,7 +19,8 @@ class WatchedLists:
 
     def __getitem__(self, user: int) -> Iterator[int]:
         self.log.append(user)
-        return iter(self.lists[user])
+        friends: Iterable[int] = self.lists[user]
+        return iter(friends)
 
 
 def read_from_both_ends(graph: Any, start: int, target: int) -> tuple[list[int], list[int]]:

@@ -104,7 +104,7 @@ def level_in_python(_: Snippet, lines: str, _cache: Path) -> str:
     levels = cassandra.ConsistencyLevel
     statements = [SimpleStatement("", consistency_level=levels.ONE), BatchStatement(consistency_level=levels.ONE)]
     for statement in statements:
-        exec(lines, {"statement": statement, "ConsistencyLevel": levels})
+        exec(lines, {"statement": statement, "ConsistencyLevel": levels})  # noqa: S102 (the lines are our own advice)
     return " ".join(sorted({levels.value_to_name[it.consistency_level] for it in statements}))
 
 

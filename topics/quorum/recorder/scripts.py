@@ -14,27 +14,27 @@ RANDOM_SCRIPTS = {"faults": 60, "centres": 25, "days": 20, "load": 10}
 # One story for each rule in which stores like Dynamo differ, and for the mechanisms of the article.
 STORIES = [
     "wl=quorum&rl=quorum&skew=80&do=0:via(1,2);1ms:write(1,x);39ms:via(1,1);40ms:write(1,x);90ms:read(1,x)",
-    "deletes=on&repair=blocking&do=0:write(1,x);40ms:crash(3);45ms:delete(1,x);90ms:crash(2);95ms:wait(11);"
-    "300ms:restart(2);300ms:restart(3);310ms:read(2,x)",
+    ("deletes=on&repair=blocking&do=0:write(1,x);40ms:crash(3);45ms:delete(1,x);90ms:crash(2);95ms:wait(11);"
+     "300ms:restart(2);300ms:restart(3);310ms:read(2,x)"),
     "deletes=on&do=1ms:delete(1,x);1ms:write(2,x);60ms:read(1,x)",
     "deletes=on&do=1ms:write(1,x);1ms:delete(2,x);60ms:read(1,x)",
     "do=1ms:write(1,x);1ms:write(2,x);60ms:read(1,x)",
     "wl=all&rl=one&suspect=50&do=1ms:cut-link(1,3);100ms:write(1,x);250ms:read(2,x)",
     "wl=any&suspect=20&do=0:via(1,4);1ms:cut(45);50ms:write(1,x)",
     f"{TWO_CENTRES}&wl=all&rl=each-quorum&spec=30&do=0:write(1,x);200ms:crash(3);210ms:read(1,x)",
-    "delay=worst&repair=blocking&spec=30&timeout=500&wl=quorum&rl=quorum&"
-    "do=0:crash(1);0:write(2,x);150ms:restart(1);160ms:read(1,x);178ms:crash(2)",
+    ("delay=worst&repair=blocking&spec=30&timeout=500&wl=quorum&rl=quorum&"
+     "do=0:crash(1);0:write(2,x);150ms:restart(1);160ms:read(1,x);178ms:crash(2)"),
     "wl=one&rl=one&do=0:write(1,x);2ms:hold(2);300ms:read(2,x)",
     "wl=one&rl=one&do=0:write(1,x);2ms:hold(1);300ms:read(1,x)",
     "nodes=3&n=5&wl=all&do=0:write(1,x)",
     "nodes=3&n=5&wl=quorum&rl=quorum&do=0:write(1,x);50ms:read(1,x);100ms:crash(3);110ms:write(1,x)",
-    "delay=lnkd-ssd&timeout=2000&repair=blocking&spec=5&hints=on&suspect=20000&wl=all&rl=quorum&"
-    "do=0:crash(3);5s:write(1,x);8s:read(2,x);21s:write(1,x);22s:restart(3)",
+    ("delay=lnkd-ssd&timeout=2000&repair=blocking&spec=5&hints=on&suspect=20000&wl=all&rl=quorum&"
+     "do=0:crash(3);5s:write(1,x);8s:read(2,x);21s:write(1,x);22s:restart(3)"),
     "n=5&w=3&r=3&delay=worst&do=0:write(1,x);100ms:write(1,x);135ms:read(2,x)",
     "w=1&r=1&do=1ms:cut(1);2ms:write(1,x);40ms:wipe(1);45ms:heal;50ms:read(2,x)",
     "repair=blocking&do=1ms:write(1,x);40ms:crash(3);45ms:write(1,x);90ms:restart(3);100ms:read(2,x)",
-    "delay=worst&repair=blocking&spec=60&timeout=500&"
-    "do=0:cut(1);0:write(1,x);100ms:heal;160ms:read(1,x);199ms:crash(2)",
+    ("delay=worst&repair=blocking&spec=60&timeout=500&"
+     "do=0:cut(1);0:write(1,x);100ms:heal;160ms:read(1,x);199ms:crash(2)"),
     *(
         f"delay=worst&repair=blocking&suspect=1&rl={level}&do=0:cut(1);0:write(2,x);100ms:heal;160ms:read(1,x);"
         "186ms:crash(2)"

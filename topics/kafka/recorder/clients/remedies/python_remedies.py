@@ -106,7 +106,8 @@ def process_librdkafka(servers: str, file: str, topic: str) -> None:
 def kafka_python_clients(servers: str, group: str, file: str) -> tuple[Any, Any]:
     producer_config: Settings = {"transaction_timeout_ms": TRANSACTION_MS}
     consumer_config: Settings = {"session_timeout_ms": SESSION_MS, "heartbeat_interval_ms": HEARTBEAT_MS}
-    exec(Path(file).read_text("utf-8"), {"producer_config": producer_config, "consumer_config": consumer_config})
+    configs = {"producer_config": producer_config, "consumer_config": consumer_config}
+    exec(Path(file).read_text("utf-8"), configs)  # noqa: S102 (the file is our own advice, which this tests)
     producer = kafka.KafkaProducer(bootstrap_servers=servers, **producer_config)
     if producer.config["transactional_id"]:
         producer.init_transactions()
