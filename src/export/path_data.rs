@@ -20,7 +20,7 @@ pub fn read(text: &str) -> Option<(String, Vec<Tenths>)> {
 /// The `d` of a path that is moved by `[x, y]`.
 pub fn relative(commands: &str, numbers: &[Tenths], [x, y]: [Tenths; 2]) -> String {
     let mut out = String::new();
-    let mut points = numbers.chunks_exact(2).map(|point| [point[0] + x, point[1] + y]);
+    let mut points = numbers.as_chunks::<2>().0.iter().map(|point| [point[0] + x, point[1] + y]);
     let mut pen = [0, 0];
     let mut start = [0, 0];
     for command in commands.chars() {

@@ -19,7 +19,8 @@ pub fn write(rgba: &[u8], width: u32, height: u32, theme: Theme) -> Vec<u8> {
     let mut rows = Vec::new();
     for row in rgba.chunks_exact(width.max(1) as usize * RGBA_BYTES) {
         rows.push(NO_FILTER);
-        rows.extend(row.chunks_exact(RGBA_BYTES).map(|pixel| palette.nearest(packed(pixel))));
+        let (pixels, _) = row.as_chunks::<RGBA_BYTES>();
+        rows.extend(pixels.iter().map(|pixel| palette.nearest(packed(pixel))));
     }
     let header = [&width.to_be_bytes()[..], &height.to_be_bytes(), &PIXEL_FORMAT].concat();
     let data = miniz_oxide::deflate::compress_to_vec_zlib(&rows, COMPRESSION);

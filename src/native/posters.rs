@@ -31,9 +31,9 @@ const POSITIONS: [&str; 5] = [" x=", " y=", " cx=", " cy=", " d="];
 fn with_whole_pixels(svg: &str) -> String {
     let mut pieces: Vec<_> = svg.split('"').map(String::from).collect();
     // Texts have their quotation marks escaped, so every second piece is an attribute's value.
-    for pair in pieces.chunks_exact_mut(2) {
-        if POSITIONS.iter().any(|name| pair[0].ends_with(name)) && !pair[1].contains('A') {
-            pair[1] = pair[1].split_inclusive(is_separator).map(rounded).collect();
+    for [before, value] in pieces.as_chunks_mut().0 {
+        if POSITIONS.iter().any(|name| before.ends_with(name)) && !value.contains('A') {
+            *value = value.split_inclusive(is_separator).map(rounded).collect();
         }
     }
     pieces.join("\"")

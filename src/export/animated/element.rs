@@ -127,9 +127,9 @@ fn is_painted(shape: &Shape) -> bool {
 fn as_dots(cloud: &Cloud) -> Vec<Shape> {
     let inks = sim::order::sorted_by_key(0..cloud.inks.len(), |ink| cloud.inks[*ink].alpha.into());
     let dots_of = |index: usize| {
-        let points = cloud.xy.chunks_exact(2).zip(cloud.ink.iter());
+        let points = cloud.xy.as_chunks().0.iter().zip(cloud.ink.iter());
         let own = points.filter(|(_, ink)| usize::from(**ink) == index);
-        let at = own.map(|(point, _)| (point[0], point[1])).collect();
+        let at = own.map(|(&[x, y], _)| (x, y)).collect();
         Shape::Dots { at, r: cloud.size / 2.0, fill: cloud.inks[index] }
     };
     inks.into_iter().map(dots_of).filter(is_painted).collect()

@@ -72,7 +72,7 @@ pub fn rasterize(
     let side = (f64::from(cloud.size) * dpr).round().clamp(1.0, 64.0) as i32;
     let scale = dpr as f32;
     let half = side as f32 / 2.0;
-    for (point, ink) in cloud.xy.chunks_exact(2).zip(cloud.ink.iter()) {
+    for (point, ink) in cloud.xy.as_chunks::<2>().0.iter().zip(cloud.ink.iter()) {
         let Some(colour) = palette.get(usize::from(*ink)) else { continue };
         let [.., alpha] = *colour;
         // Distant points are clamped and NaN becomes 0, so no index is out of bounds. `floor` is
@@ -90,11 +90,10 @@ pub fn rasterize(
         for y in from_y..to_y {
             let row = (y * width + from_x) * 4..(y * width + to_x) * 4;
             let Some(row) = pixels.get_mut(row) else { continue };
-            for pixel in row.chunks_exact_mut(4) {
-                if let [r, g, b, a] = pixel
-                    && *a <= alpha
-                {
-                    [*r, *g, *b, *a] = *colour;
+            for pixel in row.as_chunks_mut::<4>().0 {
+                let [.., earlier_alpha] = *pixel;
+                if earlier_alpha <= alpha {
+                    *pixel = *colour;
                 }
             }
         }

@@ -147,7 +147,8 @@ impl Run {
 
         // Each run has two pictures, and each picture a width and a height.
         let size = |pair: &[f64]| (pair[0] as f32, pair[1] as f32);
-        let sizes = sizes.chunks_exact(4).map(|run| [size(&run[..2]), size(&run[2..])]).collect();
+        let (runs, _) = sizes.as_chunks::<4>();
+        let sizes = runs.iter().map(|run| [size(&run[..2]), size(&run[2..])]).collect();
         Some(Run { links, focus, clock, look, sizes })
     }
 }

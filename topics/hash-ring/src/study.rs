@@ -152,8 +152,8 @@ impl Study for Spread {
     fn resume(&mut self, found: &[f64]) {
         let Some((steps_done, pairs)) = found.split_first() else { return };
         self.steps_done = *steps_done as u32;
-        for (measured, pair) in self.measurements.iter_mut().zip(pairs.chunks_exact(2)) {
-            *measured = Measurements { sum_of_squared_spreads: pair[0], rings: pair[1] as u32 };
+        for (measured, &[sum, rings]) in self.measurements.iter_mut().zip(pairs.as_chunks().0) {
+            *measured = Measurements { sum_of_squared_spreads: sum, rings: rings as u32 };
         }
     }
 

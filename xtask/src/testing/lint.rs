@@ -104,9 +104,6 @@ pub fn page(profile: Profile) -> Result<()> {
         clippy.arg("-Dwarnings");
     }
     clippy.arg("--out-dir").arg(target.join("lint"));
-    for folder in [target.join(TARGET), target.clone()] {
-        clippy.arg(format!("-Ldependency={folder}/{}/deps", profile.name()));
-    }
     // The build is up to date, so running it again only lists the files of its libraries.
     let is_used =
         |library: &str| package.dependencies.iter().any(|it| it.name.replace('-', "_") == library);
@@ -121,10 +118,13 @@ pub fn page(profile: Profile) -> Result<()> {
             }
             _ => continue,
         };
-        // Macros and build scripts have libraries of their own, in another folder.
-        let file = library.filenames.iter().find(|file| file.starts_with(target.join(TARGET)));
-        if let Some(file) = file.filter(|_| is_used(&library.target.name)) {
-            clippy.arg(format!("--extern={}={file}", library.target.name));
+        // Each library has a folder of its own.
+        let folders: BTreeSet<_> = library.filenames.iter().filter_map(|it| it.parent()).collect();
+        clippy.args(folders.iter().map(|folder| format!("-Ldependency={folder}")));
+        if is_used(&library.target.name) {
+            // Macros and build scripts use copies that are not compiled for the page.
+            let files = library.filenames.iter().filter(|it| it.starts_with(target.join(TARGET)));
+            clippy.args(files.map(|file| format!("--extern={}={file}", library.target.name)));
         }
     }
     // Macros read these variables.

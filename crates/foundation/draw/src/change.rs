@@ -167,7 +167,7 @@ fn cloud_movement(old: Option<&Cloud>, new: Option<&Cloud>) -> Option<f32> {
     if old_xy.len() != new_xy.len() {
         return None;
     }
-    let pairs = old_xy.chunks_exact(2).zip(new_xy.chunks_exact(2));
+    let pairs = old_xy.as_chunks::<2>().0.iter().zip(new_xy.as_chunks::<2>().0);
     Some(pairs.map(|(from, to)| distance((from[0], from[1]), (to[0], to[1]))).fold(0.0, f32::max))
 }
 

@@ -84,7 +84,7 @@ impl Gif {
         // Most pixels have the same colour as the one before them, and need no lookup.
         let mut last_colour = None;
         let mut index = 0;
-        let indices = rgba.chunks_exact(4).map(|pixel| {
+        let indices = rgba.as_chunks::<4>().0.iter().map(|pixel| {
             let colour = packed(pixel);
             if last_colour != Some(colour) {
                 last_colour = Some(colour);
@@ -206,7 +206,7 @@ mod tests {
         let mut screen = vec![0; WIDTH * HEIGHT * 4];
         let mut pictures = Vec::new();
         while let Some(frame) = decoder.read_next_frame().expect("a frame") {
-            for (index, pixel) in frame.buffer.chunks_exact(4).enumerate() {
+            for (index, pixel) in frame.buffer.as_chunks::<4>().0.iter().enumerate() {
                 let x = usize::from(frame.left) + index % usize::from(frame.width);
                 let y = usize::from(frame.top) + index / usize::from(frame.width);
                 let is_transparent = pixel[3] == 0;

@@ -65,7 +65,7 @@ impl Counts {
         // Most pixels have the same colour as the pixel before them, so each run of equal pixels is
         // counted at once.
         let mut run = Tally::EMPTY;
-        for pixel in rgba.chunks_exact(4) {
+        for pixel in rgba.as_chunks::<4>().0 {
             let colour = packed(pixel);
             if colour != run.colour {
                 self.add_run(run);

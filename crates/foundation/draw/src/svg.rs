@@ -239,9 +239,7 @@ impl Writer {
         for index in order::sorted_by_key(0..cloud.inks.len(), |ink| cloud.inks[*ink].alpha.into())
         {
             let mut is_path_open = false;
-            for (point, ink) in cloud.xy.chunks_exact(2).zip(cloud.ink.iter()) {
-                let x = point[0];
-                let y = point[1];
+            for (&[x, y], ink) in cloud.xy.as_chunks().0.iter().zip(cloud.ink.iter()) {
                 let is_visible = x + half > 0.0
                     && x - half < scene.width
                     && y + half > 0.0

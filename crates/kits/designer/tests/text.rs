@@ -171,8 +171,8 @@ fn random_designs_survive_writing_and_running() {
         if engine.totals().requests() > 0 {
             runs += 1;
         }
-        for part in 0..reading.design.parts.len() {
-            assert_eq!(engine.machines(part).len() as u64, reading.design.parts[part].machines());
+        for (index, part) in reading.design.parts.iter().enumerate() {
+            assert_eq!(engine.machines(index).len() as u64, part.machines());
         }
         for span in engine.traces().iter().flat_map(|trace| &trace.spans) {
             assert!(

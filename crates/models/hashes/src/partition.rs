@@ -44,14 +44,14 @@ fn hash_bytes(bytes: &[u8]) -> u64 {
     state.add([(PARTITION_SEED >> 32) as u32, PARTITION_SEED as u32, 0]);
     state.mix();
 
-    let mut blocks = bytes.chunks_exact(BLOCK_BYTES);
-    for block in &mut blocks {
+    let (blocks, rest) = bytes.as_chunks::<BLOCK_BYTES>();
+    for block in blocks {
         state.add(read_words(block));
         state.mix();
     }
 
     // In the last, incomplete block, PostgreSQL leaves the lowest byte of the third word empty.
-    let [first, second, third] = read_words(blocks.remainder());
+    let [first, second, third] = read_words(rest);
     state.add([first, second, third << 8]);
     state.finish()
 }

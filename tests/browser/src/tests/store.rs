@@ -104,7 +104,7 @@ impl Picture {
         );
         let (width, text): (usize, String) = serde_json::from_value(page.eval(&script)?)?;
         let bytes = base64::engine::general_purpose::STANDARD.decode(text)?;
-        Ok(Picture { width, pixels: bytes.chunks_exact(3).map(|c| [c[0], c[1], c[2]]).collect() })
+        Ok(Picture { width, pixels: bytes.as_chunks().0.to_vec() })
     }
 
     /// Counts the pixels that differ by more than 4 out of 255 in any channel. Small differences

@@ -100,10 +100,10 @@ impl Alternating {
     /// Whether every second value is a whole number, and most of those between them are not.
     fn fits<'a>(values: impl Iterator<Item = &'a str>) -> bool {
         let are_counts: Vec<_> = values.map(|value| Notation::whole(value).is_some()).collect();
-        let pairs = || are_counts.chunks_exact(2);
-        let all_end_in_counts = pairs().all(|pair| pair[1]);
-        let numeric_queries = pairs().filter(|pair| pair[0]).count();
-        pairs().len() > 1 && all_end_in_counts && 2 * numeric_queries < pairs().len()
+        let (pairs, _) = are_counts.as_chunks::<2>();
+        let all_end_in_counts = pairs.iter().all(|pair| pair[1]);
+        let numeric_queries = pairs.iter().filter(|pair| pair[0]).count();
+        pairs.len() > 1 && all_end_in_counts && 2 * numeric_queries < pairs.len()
     }
 
     fn add(&mut self, value: &str, tally: &mut Tally) -> Result<(), String> {

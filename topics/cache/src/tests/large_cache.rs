@@ -1,6 +1,8 @@
 //! Tests of the steady state with a capacity: its sizes, the loss of a node, and the costs of
 //! writes must agree with exact runs and with calculations by hand.
 
+use std::f64::consts::EULER_GAMMA;
+
 use super::one_source::random_query;
 use super::*;
 use crate::model::{Cache, Policy};
@@ -122,7 +124,6 @@ fn the_size_for_fifty_million_keys_agrees_with_a_calculation_by_hand() {
     assert_close(readout(&uniform, "needed-memory"), 0.95 * 50e6 * 2e3, 1e-4);
 
     // Under Zipf 1, the top k keys get reads in proportion to ln k + γ.
-    const EULER_GAMMA: f64 = 0.577_215_7;
     let top_keys = libm::exp(0.95 * (libm::log(50e6) + EULER_GAMMA) - EULER_GAMMA);
     let skewed = steady(query);
     assert_close(readout(&skewed, "top-keys"), top_keys, 0.002);

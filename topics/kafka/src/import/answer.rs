@@ -251,7 +251,8 @@ impl Study for WhatIfStudy {
         let Some((&victim, numbers)) = found.split_first() else { return };
         let runs = &mut self.0.runs;
         let victim = if victim >= 0.0 { Some(ConsumerId(victim as u16)) } else { None };
-        let outcomes = numbers.chunks_exact(NUMBERS_PER_OUTCOME).map(deserialise);
+        let (outcomes, _) = numbers.as_chunks::<NUMBERS_PER_OUTCOME>();
+        let outcomes = outcomes.iter().map(|outcome| deserialise(outcome));
         runs.resume(victim, outcomes.take(runs.runs()).collect());
     }
 

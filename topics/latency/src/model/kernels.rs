@@ -60,7 +60,7 @@ impl Sweep {
     pub fn run(&mut self, times: u32) -> u32 {
         let mut sum = 0u64;
         for _ in 0..times {
-            let words = self.words.chunks_exact(Sweep::PART).nth(self.part).unwrap_or_default();
+            let words = self.words.chunks(Sweep::PART).nth(self.part).unwrap_or_default();
             sum = words.iter().fold(sum, |sum, word| sum.wrapping_add(*word));
             self.part = (self.part + 1) % 64;
         }

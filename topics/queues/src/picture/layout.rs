@@ -411,24 +411,21 @@ impl Planner<'_> {
         let (links, places) = area.split_top((link_share * area.h).min(MAX_LINK_LENGTH * em));
         let worker_place = |(nth, worker)| {
             let place = Area::around(places.point(self.worker_share(nth), 0.5), pitch, places.h);
-            let gear;
-            let label;
-            if pitch >= WIDE_PLACE * em {
+            let (gear, label) = if pitch >= WIDE_PLACE * em {
                 let size = place
                     .h
                     .min((pitch / 3.0).max(pitch - LABEL_WIDTH * em))
                     .min(MAX_GEAR_SIZE * em);
                 let both = place.top_part(size).narrowed_to(size + LABEL_WIDTH * em);
-                gear = both.left_part(size);
-                label = both.split_left(size + space.medium).1;
+                (both.left_part(size), both.split_left(size + space.medium).1)
             } else {
                 let line = LINE_HEIGHT * em;
                 let words = (place.h / 3.0).min(2.0 * line).max(em + space.tiny);
                 let size =
                     (place.h - words).min(pitch - space.medium).min(MAX_GEAR_SIZE * em).max(0.0);
-                gear = place.top_part(size).narrowed_to(size);
-                label = place.split_top(size).1.top_part(2.0 * line);
-            }
+                let gear = place.top_part(size).narrowed_to(size);
+                (gear, place.split_top(size).1.top_part(2.0 * line))
+            };
             WorkerPlaces {
                 worker,
                 outlet: Point { y: outlets_y, ..gear.middle() },

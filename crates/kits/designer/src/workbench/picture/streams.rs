@@ -454,8 +454,8 @@ fn scatter(mark: u32) -> f32 {
 
 /// Writes the calls a second above a short and level stream, and keeps other labels off the stream.
 fn draw_rate(sketch: &mut Sketch, stations: &[Point], width: f32, rate: u64) {
-    for gap in stations.chunks_exact(2) {
-        let stream = Area::between(gap[0], gap[1]).padded(sketch.space.small, -width / 2.0);
+    for &[from, to] in stations.as_chunks().0 {
+        let stream = Area::between(from, to).padded(sketch.space.small, -width / 2.0);
         sketch.keep_clear(stream);
         if rate > 0 && stations.len() == 2 && stream.h < width + sketch.em {
             // Round to two digits, because the others vary by chance.
@@ -467,7 +467,7 @@ fn draw_rate(sketch: &mut Sketch, stations: &[Point], width: f32, rate: u64) {
                 Unit::Factor.show(rounded * 1_000) + "k/s"
             };
             let text = Text::soft(&(Unit::Count.show(rounded) + "/s")).or(&short).optional();
-            sketch.label(text, Place::above(stream).within(gap[1].x - gap[0].x - 2.0 * THIN));
+            sketch.label(text, Place::above(stream).within(to.x - from.x - 2.0 * THIN));
         }
     }
 }
