@@ -189,9 +189,8 @@ fn python(requirements: &Path, environment: &Path) -> Result<PathBuf> {
     }
     let python = environment.join(if cfg!(windows) { "Scripts/python.exe" } else { "bin/python" });
     if !python.exists() {
-        run(Command::new("python3").args(["-m", "venv"]).arg(environment)).context(
-            "recorders need Python 3.14 with its module venv (on Debian: python3-venv)",
-        )?;
+        run(Command::new("python3").args(["-m", "venv"]).arg(environment))
+            .context("recorders need Python 3.14 with its module venv (on Debian: python3-venv)")?;
     }
     run(Command::new(&python)
         .args(["-m", "pip", "install", "--quiet", "--disable-pip-version-check", "-r"])

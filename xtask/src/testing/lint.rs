@@ -1,18 +1,15 @@
-//! Clippy, without checking anything twice. `cargo clippy` would check all libraries once more for
-//! native code, and again for the page.
+//! Clippy. It also compiles the native code, which `cargo clippy` would check a second time.
 
 use std::collections::BTreeSet;
-use std::fs;
 use std::process::Command;
 
-use anyhow::{Context, Result, ensure};
+use anyhow::{Result, ensure};
 use cargo_metadata::diagnostic::DiagnosticLevel;
 use cargo_metadata::{Artifact, Message};
 
-use crate::bench::output_of;
-use crate::site::{Profile, Topics};
+use crate::commands;
+use crate::site::Topics;
 use crate::toolchain::{self, TARGET};
-use crate::{commands, modules};
 
 /// The variable that names the compiler of this workspace's own packages.
 const COMPILER: &str = "RUSTC_WORKSPACE_WRAPPER";
@@ -79,73 +76,22 @@ fn are_warnings_errors() -> bool {
     is_own || std::env::var_os("CI").is_some_and(|value| !value.is_empty())
 }
 
-/// The flags that Cargo would pass for `[workspace.lints.clippy]` of a manifest.
-fn workspace_lints(manifest: &str) -> Vec<String> {
-    let table = manifest.lines().skip_while(|line| *line != "[workspace.lints.clippy]").skip(1);
-    let lints =
-        table.take_while(|line| !line.starts_with('[')).filter(|line| !line.starts_with('#'));
-    let flag =
-        |(name, level): (&str, &str)| format!("--{}=clippy::{name}", level.trim_matches('"'));
-    lints.filter_map(|line| line.split_once(" = ")).map(flag).collect()
-}
-
-/// Checks the page against the libraries that its build has compiled.
-pub fn page(profile: Profile) -> Result<()> {
-    let mut clippy = Command::new("clippy-driver");
-    let metadata = toolchain::metadata();
-    let package = metadata.root_package().context("there is no Cargo.toml")?;
-    let target = &metadata.target_directory;
-    // The options that Cargo would pass.
-    clippy.args(["src/lib.rs", "--crate-name=moving_parts", "--crate-type=cdylib"]);
-    clippy.args(["--emit=metadata", "--target", TARGET, "--cfg", "feature=\"web\""]);
-    clippy.args(["--edition", package.edition.as_str()]);
-    clippy.args(workspace_lints(&fs::read_to_string("Cargo.toml")?));
+/// Checks the page. The profile of the build tool has the macros compiled that both use.
+pub fn page() -> Result<()> {
+    let mut clippy = Command::new("cargo");
+    clippy.args(["clippy", "--quiet", "--profile", "xtask", "--target", TARGET]);
+    clippy.args(["--package", Topics::All.package(), "--lib"]);
     if are_warnings_errors() {
-        clippy.arg("-Dwarnings");
+        clippy.args(["--", "--deny=warnings"]);
     }
-    clippy.arg("--out-dir").arg(target.join("lint"));
-    // The build is up to date, so running it again only lists the files of its libraries.
-    let is_used =
-        |library: &str| package.dependencies.iter().any(|it| it.name.replace('-', "_") == library);
-    let library = modules::library(Topics::All.package(), profile);
-    let build = [&["build", "--quiet", "--message-format=json"][..], &library].concat();
-    for message in Message::parse_stream(output_of(&build)?.as_bytes()) {
-        let library = match message? {
-            Message::CompilerArtifact(library) => library,
-            Message::BuildScriptExecuted(script) if script.package_id == package.id => {
-                clippy.env("OUT_DIR", script.out_dir);
-                continue;
-            }
-            _ => continue,
-        };
-        // Each library has a folder of its own.
-        let folders: BTreeSet<_> = library.filenames.iter().filter_map(|it| it.parent()).collect();
-        clippy.args(folders.iter().map(|folder| format!("-Ldependency={folder}")));
-        if is_used(&library.target.name) {
-            // Macros and build scripts use copies that are not compiled for the page.
-            let files = library.filenames.iter().filter(|it| it.starts_with(target.join(TARGET)));
-            clippy.args(files.map(|file| format!("--extern={}={file}", library.target.name)));
-        }
-    }
-    // Macros read these variables.
-    clippy
-        .env("CARGO_MANIFEST_DIR", &metadata.workspace_root)
-        .env("CARGO_PKG_NAME", package.name.as_str());
-    commands::run(clippy.env("CARGO_PKG_VERSION", package.version.to_string()))
+    commands::run(&mut clippy)
 }
 
 #[cfg(test)]
 mod tests {
-    use super::*;
+    use std::fs;
 
-    #[test]
-    fn the_page_gets_the_lints_of_the_workspace() {
-        let manifest =
-            fs::read_to_string(toolchain::metadata().workspace_root.join("Cargo.toml")).unwrap();
-        let flags = workspace_lints(&manifest);
-        assert!(flags.contains(&"--warn=clippy::unwrap_used".into()), "{flags:?}");
-        assert!(flags.iter().all(|flag| flag.starts_with("--warn=clippy::")), "{flags:?}");
-    }
+    use super::*;
 
     #[test]
     fn a_lint_is_found_also_in_code_that_was_compiled_before() {

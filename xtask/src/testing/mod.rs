@@ -147,9 +147,8 @@ impl Test {
         });
 
         if let Some((_, browser_tests)) = &programs {
-            // All builds have the same source.
-            if let Some((suite, _)) = built.first() {
-                run.steps.run("lints of the page", || lint::page(suite.profile()));
+            if !built.is_empty() {
+                run.steps.run("lints of the page", lint::page);
             }
             for (suite, sizes) in &built {
                 self.test_the_page(browser_tests, suite, sizes, &mut run);
