@@ -94,14 +94,7 @@ fn heading(entry: &Entry, lesson: &Lesson, step: &Step) -> Html {
 /// On a phone, the mark above a step's heading is out of sight of its controls. So there is one
 /// under the figure, even if no text follows.
 fn mark_under_figure(step: &Step) -> Html {
-    let (_, text_below) = step.texts();
-    if step.task.is_some() {
-        Described::Solution.mark()
-    } else if text_below.is_empty() {
-        run_marks::mark("The text describes the starting settings").child(prompts::reset_button())
-    } else {
-        run_marks::mark_with_reset()
-    }
+    if step.task.is_some() { Described::Solution.mark() } else { run_marks::mark_with_reset() }
 }
 
 /// The run of a step with rules as its figure opens, and all its events.

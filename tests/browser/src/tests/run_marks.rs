@@ -48,6 +48,8 @@ fn an_article_marks_its_text_without_moving_it(page: &mut Page) -> Result<()> {
         wait_seen(page, &format!("{passage} .live-values"), &format!("{quoted} → "), true)?;
         equal("the passage and its slider", layout()?, before)?;
 
+        let [left, _, length, _] = page.rect(&format!("{passage} .after .run-mark button"))?;
+        ensure!(left + length <= f64::from(width), "“Start again” is cut off");
         page.press(&format!("{passage} .after"), "Start again")?;
         wait_seen(page, &passage, MARK, false)?;
         page.wait_text(&format!("{passage} .value"), "60")?;
