@@ -452,13 +452,17 @@ impl<'a> Page<'a> {
     }
 
     pub fn screenshot(&self, file: &Path) -> Result<()> {
-        let encoded = self.session.get("screenshot")?;
-        let encoded = encoded.as_str().context("the driver sent no picture")?;
-        let bytes = base64::engine::general_purpose::STANDARD.decode(encoded)?;
+        let bytes = base64::engine::general_purpose::STANDARD.decode(self.screen()?)?;
         if let Some(folder) = file.parent() {
             std::fs::create_dir_all(folder)?;
         }
         std::fs::write(file, bytes).with_context(|| format!("could not write {}", file.display()))
+    }
+
+    /// A screenshot, as a PNG file in Base64.
+    pub fn screen(&self) -> Result<String> {
+        let encoded = self.session.get("screenshot")?;
+        Ok(encoded.as_str().context("the driver sent no picture")?.into())
     }
 
     // Methods that report the page's errors and requests

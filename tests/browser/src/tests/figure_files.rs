@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use anyhow::{Context, Result, ensure};
+use anyhow::{Context, Result, bail, ensure};
 use serde_json::json;
 
 use super::export::{KEEP, choose, kept};
@@ -76,19 +76,27 @@ fn a_film_plays_the_figures_times(page: &mut Page) -> Result<()> {
     page.assert_clean()
 }
 
-fn screen(page: &Page, host: &Host) -> Result<Vec<u8>> {
-    let file = host.folder.join("screen.png");
-    page.screenshot(&file)?;
-    Ok(fs::read(file)?)
-}
+/// Whether two screenshots are the same. WebKit's antialiasing of one text differs by 1 out of 255
+/// from one painting to the next.
+const LOOK_ALIKE: &str = "
+    const pixels = async (png) => {
+        const bytes = Uint8Array.from(atob(png), (it) => it.charCodeAt(0));
+        const image = await createImageBitmap(new Blob([bytes]));
+        const canvas = new OffscreenCanvas(image.width, image.height).getContext('2d');
+        canvas.drawImage(image, 0, 0);
+        return canvas.getImageData(0, 0, image.width, image.height).data;
+    };
+    return Promise.all([...arguments].map(pixels))
+        .then(([one, other]) => one.every((value, at) => Math.abs(value - other[at]) <= 1));";
 
-/// Waits until the screen looks as `is_wanted` asks.
-fn wait_for_screen(page: &Page, host: &Host, is_wanted: &dyn Fn(&[u8]) -> bool) -> Result<()> {
-    let mut screens = (0..200).map(|_| screen(page, host));
-    screens
-        .find(|it| it.as_ref().map_or(true, |it| is_wanted(it)))
-        .context("it never did")?
-        .map(drop)
+/// Waits until the screen looks like an earlier screenshot, or until it does not.
+fn wait_for_screen(page: &Page, earlier: &str, is_alike: bool) -> Result<()> {
+    for _ in 0..200 {
+        if page.run(LOOK_ALIKE, &[json!(earlier), json!(page.screen()?)])? == json!(is_alike) {
+            return Ok(());
+        }
+    }
+    bail!("it never did")
 }
 
 fn an_animated_svg_plays_in_an_image_and_rests(page: &mut Page) -> Result<()> {
@@ -111,10 +119,10 @@ fn an_animated_svg_plays_in_an_image_and_rests(page: &mut Page) -> Result<()> {
         page.settle()
     };
     show("still.svg#still")?;
-    let still = screen(page, &host)?;
+    let still = page.screen()?;
     show("moving.svg")?;
     for (is_at_rest, what) in [(false, "play"), (true, "rest at its end"), (false, "play again")] {
-        wait_for_screen(page, &host, &|screen| (screen == still) == is_at_rest).context(what)?;
+        wait_for_screen(page, &still, is_at_rest).context(what)?;
     }
     Ok(())
 }
@@ -142,8 +150,8 @@ fn a_moving_poster_hands_over_to_the_figure(page: &mut Page) -> Result<()> {
     let poster = "document.querySelector('moving-parts').shadowRoot?.querySelector('img')";
     page.wait_until(&format!("{poster}?.naturalWidth"))?;
     page.settle()?;
-    let first = screen(page, &host)?;
-    wait_for_screen(page, &host, &|screen| screen != first).context("the poster's playing")?;
+    let first = page.screen()?;
+    wait_for_screen(page, &first, false).context("the poster's playing")?;
     let played = page.eval("performance.now() / 1000")?.as_f64().context("no time")?;
     page.click("moving-parts")?;
     wait_painted(page, "moving-parts")?;
