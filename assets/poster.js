@@ -15,8 +15,9 @@ const PICTURES = ":is(.stage-side, .diagram-side, .lanes) .stage:has(canvas[widt
 const UNFINISHED_CHART = '.chart-body[aria-busy="true"], main:not(:has(.note)) .question-chart:not(:has(.chart-body))';
 const UNSEEN = "[hidden], .heard, .picture-note, .live, .over, script, noscript, dialog";
 const USELESS_ATTRIBUTES = /^(target|rel|title|tabindex|aria-(label|describedby|valuetext))$/;
-const DARK = ":has(#dark:target)";
-const LIGHT = ":has(#light:target, #paper:target)";
+// Without `>`, the browser searches all of a moving poster again and again, which blocks the page for seconds.
+const DARK = ":has(> #dark:target)";
+const LIGHT = ":has(> #light:target, > #paper:target)";
 /** A browser plays an image only if its outermost `svg` has an animation. */
 const ROOT_ANIMATION = '<g><set attributeName="opacity" to="1" dur="31s"/></g>';
 
@@ -155,7 +156,7 @@ export async function figurePoster(request) {
     ...Array.from(darkRules, (rule) => `:root${DARK} ${rule}`),
     "@media (prefers-color-scheme: dark){", ...Array.from(darkRules, (rule) => `:root:not(${LIGHT}) ${rule}`), "}",
     ...widthRules(widths),
-    ":root:has(#paper:target) .in-motion{display:none}:root:has(#paper:target) .at-rest{display:inline}",
+    ":root:has(> #paper:target) .in-motion{display:none}:root:has(> #paper:target) .at-rest{display:inline}",
     // In an image, a transition to another theme would never end.
     "*{transition:none!important;animation:none!important}",
   ].join("\n");
