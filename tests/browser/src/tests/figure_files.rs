@@ -9,6 +9,7 @@ use super::export::{KEEP, choose, kept};
 use super::figure_editor::{self, CAPTION, wait_in_preview};
 use super::host::{Host, html, state, wait_painted};
 use super::poster::post_with;
+use crate::browser::Browser;
 use crate::page::{Page, equal};
 
 crate::tests::tests![
@@ -76,9 +77,8 @@ fn a_film_plays_the_figures_times(page: &mut Page) -> Result<()> {
     page.assert_clean()
 }
 
-/// Whether two screenshots are the same. WebKit's antialiasing of one text differs by 1 out of 255
-/// from one painting to the next.
-const LOOK_ALIKE: &str = "
+/// The largest difference between two screenshots in any channel of a pixel, from 0 to 255.
+const DIFFERENCE: &str = "
     const pixels = async (png) => {
         const bytes = Uint8Array.from(atob(png), (it) => it.charCodeAt(0));
         const image = await createImageBitmap(new Blob([bytes]));
@@ -87,12 +87,15 @@ const LOOK_ALIKE: &str = "
         return canvas.getImageData(0, 0, image.width, image.height).data;
     };
     return Promise.all([...arguments].map(pixels))
-        .then(([one, other]) => one.every((value, at) => Math.abs(value - other[at]) <= 1));";
+        .then(([one, other]) => one.reduce((most, it, at) => Math.max(most, Math.abs(it - other[at])), 0));";
 
 /// Waits until the screen looks like an earlier screenshot, or until it does not.
 fn wait_for_screen(page: &Page, earlier: &str, is_alike: bool) -> Result<()> {
+    // WebKit's antialiasing of the same shapes varies from one painting to the next.
+    let tolerance = if page.browser() == Browser::Webkit { 64 } else { 0 };
     for _ in 0..200 {
-        if page.run(LOOK_ALIKE, &[json!(earlier), json!(page.screen()?)])? == json!(is_alike) {
+        let difference = page.run(DIFFERENCE, &[json!(earlier), json!(page.screen()?)])?;
+        if (difference.as_u64().context("no difference")? <= tolerance) == is_alike {
             return Ok(());
         }
     }
