@@ -76,7 +76,7 @@ fn are_warnings_errors() -> bool {
     is_own || std::env::var_os("CI").is_some_and(|value| !value.is_empty())
 }
 
-/// Checks the page. The profile of the build tool has the macros compiled that both use.
+/// Lints the page. With the profile `xtask`, Cargo can reuse macros that it compiled for this tool.
 pub fn page() -> Result<()> {
     let mut clippy = Command::new("cargo");
     clippy.args(["clippy", "--quiet", "--profile", "xtask", "--target", TARGET]);
