@@ -3,6 +3,7 @@
 
 pub use explainer::*;
 pub use parsers::paste;
+pub use teaching::*;
 
 macro_rules! registry {
     ($($topic:ident + $extras:ident,)*) => {

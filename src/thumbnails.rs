@@ -3,10 +3,11 @@
 use draw::scene::{Layer, Scene, Shape};
 use draw::sheet::{Placed, Sheet};
 use explainer::listing::Thumbnail;
-use explainer::snapshots::Screen;
-use explainer::{Entry, Parts, View, handout};
+use explainer::{Entry, Parts, View};
 use link::Complaint;
 use std::rc::Rc;
+use teaching::handout;
+use teaching::snapshots::Screen;
 
 const SIZE: (u32, u32) = (300, 200);
 const PADDING: f32 = 15.0;

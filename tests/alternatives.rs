@@ -1,8 +1,8 @@
 //! A step's table of alternatives.
 
-use explainer::lesson::alternatives::{Alternatives, cell_text};
-use explainer::lesson::{Attempt, StepRun, parse, write};
-use explainer::prose::with_unit;
+use teaching::lesson::alternatives::{Alternatives, cell_text};
+use teaching::lesson::{Attempt, StepRun, parse, write};
+use teaching::prose::with_unit;
 
 const LESSON: &str = "# A
 

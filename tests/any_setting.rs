@@ -4,14 +4,15 @@
 //! `DRAWS=20` tries each of them 20 times, `DRAW_SEED=7` draws other cases, and
 //! `DRAW_TOPICS=kafka,raft` leaves out the other topics.
 
-use explainer::lesson::{Input, Outline, Variation};
-use explainer::{Entry, Kind, Lesson, Player, SettingSpec, Step, handout};
+use explainer::{Entry, Kind, Player, SettingSpec};
 use moving_parts::explainers::REGISTRY;
 use moving_parts::state::PageState;
 use moving_parts::state::run_on::{StepResult, awaited_results};
 use moving_parts::state::tests::open;
 use questions::{Plan, Question, Scale, roles};
 use sim::random::{Stream, stream};
+use teaching::lesson::{Input, Outline, Variation};
+use teaching::{Lesson, Step, handout};
 use testkit::tier;
 
 /// A drawn number is at most this many times the author's, so that the runs stay quick.
@@ -171,7 +172,7 @@ fn every_question_holds_at_any_setting() {
 fn figures() -> Vec<(String, &'static Entry, &'static Step)> {
     let mut figures = Vec::new();
     for entry in topics() {
-        let outline = Outline::of((entry.lessons)());
+        let outline = Outline::of(teaching::lessons_of(entry));
         let lessons = outline.in_short.into_iter().chain(outline.main).chain(outline.deeper);
         for lesson @ Lesson { slug, .. } in lessons {
             for step in lesson.article_steps() {

@@ -1,19 +1,19 @@
 //! What is archived stays only so that stored references work. Nothing of ours may link to it.
 
-use explainer::StepName;
-use explainer::lesson::draft::{Draft, DraftStep};
-use explainer::lesson::{StepKind, archive, glossary, library, own, write};
 use moving_parts::article::{self, Pictures, Stills};
 use moving_parts::explainers::{REGISTRY, TOPICS, find};
 use moving_parts::front::{courses, index, search};
 use moving_parts::markup::address;
+use teaching::StepName;
+use teaching::lesson::draft::{Draft, DraftStep};
+use teaching::lesson::{StepKind, archive, glossary, library, own, write};
 
 /// Whether a link leads to something live. The address of step 1 is also that of its chapter.
 fn is_live(fragment: &str) -> bool {
     let link = link::parse(fragment).0;
     let entry = find(&link.slug).expect(fragment);
     let Some((slug, number)) = link.lesson else { return true };
-    let lesson = (entry.lessons)().iter().find(|lesson| lesson.slug == slug);
+    let lesson = teaching::lessons_of(entry).iter().find(|lesson| lesson.slug == slug);
     lesson.is_some_and(|lesson| number == 1 || lesson.live_step(StepName(number)).is_some())
 }
 

@@ -1,11 +1,12 @@
 //! Articles, the glossary, and the checks of controls and tasks.
 
-use explainer::lesson::{Outline, StepRun, control, glossary, parse, write};
-use explainer::snapshots::Screen;
-use explainer::{Parts, StepName, View};
+use explainer::{Parts, View};
 use moving_parts::article::{self, Pictures, Stills};
 use moving_parts::explainers::{TOPICS, find};
 use moving_parts::markup::{Words, address, escaped};
+use teaching::StepName;
+use teaching::lesson::{Outline, StepRun, control, glossary, parse, write};
+use teaching::snapshots::Screen;
 
 #[test]
 fn every_term_has_a_definition_and_a_step_that_teaches_it() {
@@ -14,7 +15,7 @@ fn every_term_has_a_definition_and_a_step_that_teaches_it() {
     for term in terms {
         let link = link::parse(&term.taught.1).0;
         let (slug, number) = link.lesson.expect(&term.name);
-        let lessons = (find(&link.slug).expect(&term.name).lessons)();
+        let lessons = teaching::lessons_of(find(&link.slug).expect(&term.name));
         let step = lessons
             .iter()
             .find(|lesson| lesson.slug == slug)
@@ -40,7 +41,7 @@ fn every_step_has_its_figure_or_a_forwarding_link_on_the_main_page() {
         let slug = topic.entry.meta.slug;
         let mut pictures = Pictures { stills: Stills::Drawn, files: Vec::new() };
         let pages = article::write(topic, &mut pictures);
-        for lesson in Outline::of((topic.entry.lessons)()).chapters() {
+        for lesson in Outline::of(teaching::lessons_of(topic.entry)).chapters() {
             let page =
                 pages.iter().find(|page| page.name == address::page_of(slug, lesson)).unwrap();
             for step in lesson.steps {
@@ -80,7 +81,7 @@ fn every_step_has_its_figure_or_a_forwarding_link_on_the_main_page() {
 fn every_topic_has_its_answer_in_short() {
     for topic in TOPICS {
         assert!(
-            Outline::of((topic.entry.lessons)()).in_short.is_some(),
+            Outline::of(teaching::lessons_of(topic.entry)).in_short.is_some(),
             "{}",
             topic.entry.meta.slug
         );
@@ -238,10 +239,10 @@ fn a_step_that_ends_before_its_solution_works_gets_a_later_end_suggested() {
 
 #[test]
 fn a_label_that_has_the_answer_is_not_shown_beside_the_question() {
-    use explainer::fact::{Evidence, evidence};
+    use teaching::fact::{Evidence, evidence};
     let entry = find("quorum").unwrap();
-    let step = explainer::lesson::archive::step_named(entry, "repair", 2).unwrap();
-    let figure = evidence(&*explainer::handout::run(entry, step), step, &[]).unwrap();
+    let step = teaching::lesson::archive::step_named(entry, "repair", 2).unwrap();
+    let figure = evidence(&*teaching::handout::run(entry, step), step, &[]).unwrap();
     assert_eq!(figure.clone().hidden(step, "3"), None);
     let Some(Evidence::Readout(shown)) = figure.hidden(step, "2") else {
         panic!("a harmless label is left out")
@@ -252,7 +253,7 @@ fn a_label_that_has_the_answer_is_not_shown_beside_the_question() {
 /// The page would say of such a step that its words are not by Moving Parts.
 #[test]
 fn no_built_in_step_has_an_authors_own_names() {
-    let lessons = TOPICS.iter().flat_map(|topic| (topic.entry.lessons)());
+    let lessons = TOPICS.iter().flat_map(|topic| teaching::lessons_of(topic.entry));
     for step in lessons.flat_map(|lesson| lesson.steps) {
         let has_own_names = step.link().parts.iter().any(|(key, _)| key.starts_with("names."));
         assert!(!has_own_names, "{}: {}", step.topic, step.title);
@@ -263,10 +264,10 @@ fn no_built_in_step_has_an_authors_own_names() {
 fn deeper_lessons_come_after_the_main_way() {
     for topic in TOPICS {
         let slug = topic.entry.meta.slug;
-        let Outline { main, deeper, .. } = Outline::of((topic.entry.lessons)());
+        let Outline { main, deeper, .. } = Outline::of(teaching::lessons_of(topic.entry));
         assert!(
             !main.is_empty()
-                && deeper.iter().all(|lesson| lesson.depth == explainer::lesson::Depth::Deeper),
+                && deeper.iter().all(|lesson| lesson.depth == teaching::lesson::Depth::Deeper),
             "{slug}"
         );
     }
@@ -291,7 +292,7 @@ fn a_slider_over_an_action_begins_at_the_run_s_value_and_adds_one_action() {
     assert_eq!(faults("1,*2:two,3"), "");
     assert!(faults("1,2,*3").contains("changes the run") && faults("1,2,3").contains("with *"));
 
-    let stops = explainer::lesson::Stops::read("set(copies,_)=1,*2:two,3").unwrap().unwrap();
+    let stops = teaching::lesson::Stops::read("set(copies,_)=1,*2:two,3").unwrap().unwrap();
     let mut attempt = control::Attempt::new(step("").link(), 0);
     assert_eq!(stops.label(stops.position_in(&attempt)), "two");
     stops.choose(0, &mut attempt);
@@ -320,7 +321,7 @@ fn a_field_makes_one_argument_of_whatever_is_typed() {
 fn every_article_has_an_opening_controls_tasks_and_a_recap() {
     for topic in TOPICS {
         let slug = topic.entry.meta.slug;
-        let lessons = (topic.entry.lessons)();
+        let lessons = teaching::lessons_of(topic.entry);
         let steps = || lessons.iter().flat_map(|lesson| lesson.steps);
         assert!(
             Outline::of(lessons).chapters().all(|lesson| !lesson.opening.is_empty()),

@@ -1,9 +1,10 @@
 //! What Explore relies on when it replays a first view's script and offers the real defaults.
 //! A *first view* is the demonstration with which a topic opens, and its *script* is its actions.
 
-use explainer::snapshots::first_view;
 use explainer::{Imported, Player};
+use moving_parts::explainers::player::Change;
 use moving_parts::explainers::{REGISTRY, hash_ring, kafka, quorum};
+use teaching::snapshots::first_view;
 
 #[test]
 fn a_first_view_spells_its_actions_as_its_run_does() {
@@ -57,7 +58,7 @@ fn impossible_actions_come_back_unless_the_reader_has_reset_the_run() {
     choose(&mut *player, "clients", clients);
     assert_eq!((player.skipped_actions(), player.digest()), (0, digest));
     choose(&mut *player, "clients", 1);
-    player.reset();
+    player.apply(Change::Reset).unwrap();
     choose(&mut *player, "clients", clients);
     assert_eq!(player.link().actions, []);
 }

@@ -126,7 +126,7 @@ fn practice_asks_what_is_due_or_has_been_read() {
     progress.visit(
         LessonRef::Ours { topic: "quorum".into(), slug: "quorum-rule".into() },
         "",
-        explainer::StepName(1),
+        teaching::StepName(1),
         0,
     );
     let read = worth_asking(&ours, &progress, 1);

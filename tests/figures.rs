@@ -1,13 +1,13 @@
 //! A figure that an author makes for their own page: a run with the controls and readouts that they
 //! have chosen, all stored in its link.
 
-use explainer::figure::readouts::{self, Reading};
-use explainer::figure::{self, ControlKind, Figure, Opens, choice};
-use explainer::lesson::{Control, SheetNumber};
 use explainer::{Player, View};
 use link::Link;
 use moving_parts::explainers::{REGISTRY, find};
 use sim::SECOND;
+use teaching::figure::readouts::{self, Reading};
+use teaching::figure::{self, ControlKind, Figure, Opens, choice};
+use teaching::lesson::{Control, SheetNumber};
 
 /// Opens a link by way of its text.
 fn open(link: &Link) -> Box<dyn Player> {

@@ -61,8 +61,9 @@ fn every_figure_fits_the_frame_that_the_style_sheet_gives_it() {
 fn every_link_from_a_lesson_s_run_to_another_explainer_opens() {
     let mut links = std::collections::BTreeSet::new();
     for entry in REGISTRY {
-        for step in testkit::tier::sample((entry.lessons)().iter().flat_map(|lesson| lesson.steps))
-        {
+        for step in testkit::tier::sample(
+            teaching::lessons_of(entry).iter().flat_map(|lesson| lesson.steps),
+        ) {
             // What a run links to follows from its settings, so its start is enough.
             let start = link::Link {
                 parts: step.link().parts,

@@ -1,8 +1,6 @@
 //! Own lessons, drafts, courses and progress. Users have stored such files, so those in `samples/`
 //! never change: a new version of a format adds one.
 
-use explainer::StepName;
-use explainer::lesson::{self, StepRun, authoring, own};
 use moving_parts::explainers::{REGISTRY, find};
 use moving_parts::front::{courses, recaps};
 use moving_parts::learning::files::{self, Opened};
@@ -11,6 +9,8 @@ use moving_parts::learning::revision::{Library, standing};
 use moving_parts::learning::writing::Writing;
 use moving_parts::learning::{LessonRef, course, round};
 use proptest::prelude::*;
+use teaching::StepName;
+use teaching::lesson::{self, StepRun, authoring, own};
 
 const LESSON: &str = include_str!("samples/lesson-format-1.md");
 const DRAFT: &str = include_str!("samples/draft-format-1.txt");
@@ -35,11 +35,11 @@ fn a_stored_lesson_opens_whole_and_its_answer_is_computed() {
     let lesson = own::publish(draft, LESSON, &|_| None);
     assert_eq!(lesson.byline().unwrap(), "Words by The teacher, not by Moving Parts.");
     assert_eq!(
-        explainer::prose::blocks::plain(lesson.steps[1].text, &[]),
+        teaching::prose::blocks::plain(lesson.steps[1].text, &[]),
         "1. A write goes to all three replicas."
     );
     let step = &lesson.steps[0];
-    let readouts = explainer::handout::run(find(step.topic).unwrap(), step).readouts();
+    let readouts = teaching::handout::run(find(step.topic).unwrap(), step).readouts();
     assert_eq!(step.ask.as_ref().unwrap().correct_answer(&readouts).unwrap().right, Some(0));
     // The lesson's whole text travels in its links, also within a course.
     let (mut link, _) = link::parse(&link::write(&lesson.link(StepName(2))));
@@ -80,7 +80,7 @@ fn a_lesson_past_a_limit_is_refused() {
 #[test]
 fn each_of_our_lessons_can_be_the_start_of_an_own_one() {
     for entry in REGISTRY {
-        for ours in (entry.lessons)() {
+        for ours in teaching::lessons_of(entry) {
             let text = lesson::write(&authoring::draft_of(ours));
             let draft = own::resolve(own::read(&text, "", &slugs()).expect(&text), &[entry]);
             assert!(draft.steps.iter().all(|step| step.kind == lesson::StepKind::BuiltIn));
@@ -95,8 +95,8 @@ fn each_of_our_lessons_can_be_the_start_of_an_own_one() {
     }
 }
 
-fn assert_same_step(entry: &explainer::Entry, copy: &explainer::Step, ours: &explainer::Step) {
-    let shown = |step: &explainer::Step| {
+fn assert_same_step(entry: &explainer::Entry, copy: &teaching::Step, ours: &teaching::Step) {
+    let shown = |step: &teaching::Step| {
         let ask = step.ask.as_ref().map(|ask| (ask.question, ask.options, ask.readout));
         let lists = [step.parts, step.charts, step.breaks];
         (step.title, step.text, step.until, ask, step.fact, step.picture, lists)
@@ -170,8 +170,10 @@ fn our_courses_take_the_time_that_their_titles_say() {
     assert_eq!((named("interview").sections.len(), named("term").sections.len()), (10, 14));
     for item in all.ours.iter().flat_map(|ours| ours.course.items()) {
         let LessonRef::Ours { topic, slug } = &item.lesson else { panic!("{}", item.title) };
-        let lesson =
-            (find(topic).unwrap().lessons)().iter().find(|lesson| lesson.slug == slug).unwrap();
+        let lesson = teaching::lessons_of(find(topic).unwrap())
+            .iter()
+            .find(|lesson| lesson.slug == slug)
+            .unwrap();
         assert_eq!(item.title, lesson.title, "a course has an old title of {topic} {slug}");
     }
 }

@@ -161,7 +161,7 @@ fn every_field_leads_to_a_step_that_exists() {
     let step_at = |address: &str| {
         let (topic, step) = address.split_once('/')?;
         let (slug, number) = step.split_once('.')?;
-        explainer::lesson::archive::step_named(find(topic)?, slug, number.parse().ok()?)
+        teaching::lesson::archive::step_named(find(topic)?, slug, number.parse().ok()?)
     };
     let fields = READING
         .iter()

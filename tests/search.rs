@@ -1,9 +1,9 @@
 //! The site's search, on the real index: what readers type leads to the page that answers it.
 
-use explainer::lesson::Outline;
 use moving_parts::explainers::TOPICS;
 use moving_parts::front::search::Index;
 use moving_parts::front::{index, reader_questions, search};
+use teaching::lesson::Outline;
 
 fn site_index() -> Index<'static> {
     search::read(index::write().unwrap().leak()).expect("an index")
@@ -21,7 +21,7 @@ fn every_title_and_search_term_finds_its_page() {
     testkit::tier::sample(&index.pages).for_each(|page| finds(page.title, page.link));
     for topic in testkit::tier::sample(TOPICS) {
         let slug = topic.entry.meta.slug;
-        let offered = (topic.entry.lessons)().iter();
+        let offered = teaching::lessons_of(topic.entry).iter();
         let of_lessons =
             offered.map(|lesson| (lesson.terms, format!("#/{slug}?lesson={}", lesson.slug)));
         for (terms, link) in of_lessons.chain([(topic.listing.terms, format!("#/{slug}"))]) {
@@ -37,7 +37,7 @@ fn every_lesson_has_readers_questions_and_each_names_a_live_step() {
     for topic in TOPICS {
         let slug = topic.entry.meta.slug;
         let mut unclaimed = reader_questions::of(slug).unwrap();
-        let chapters = Outline::of((topic.entry.lessons)()).chapters();
+        let chapters = Outline::of(teaching::lessons_of(topic.entry)).chapters();
         for lesson in chapters {
             let steps: Vec<_> = lesson.steps.iter().map(|step| step.name).collect();
             let own = unclaimed.extract_if(.., |question| {
@@ -158,7 +158,7 @@ fn a_hit_quotes_the_sentence_that_matched() {
         let found = search::search(&index, query);
         let hit = &found.hits[0];
         let sentence = found
-            .sentence(hit, &explainer::lesson::library::bundle(hit.page.topic).unwrap())
+            .sentence(hit, &teaching::lesson::library::bundle(hit.page.topic).unwrap())
             .expect(query);
         assert!(
             hit.link().starts_with(link) && sentence.contains(words),

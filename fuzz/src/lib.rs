@@ -258,7 +258,7 @@ fn examples(slug: &str, key: &str) -> Vec<Vec<u8>> {
 /// The states of all lessons, as links.
 fn links() -> Vec<Vec<u8>> {
     let links_of_steps = |entry: &'static Entry| {
-        let steps = (entry.lessons)().iter().flat_map(|lesson| lesson.steps);
+        let steps = teaching::lessons_of(entry).iter().flat_map(|lesson| lesson.steps);
         steps.map(move |step| format!("#/{}?{}", entry.meta.slug, step.state).into_bytes())
     };
     let written_by_hand = [
@@ -462,7 +462,10 @@ fn action(bytes: &[u8]) {
 /// Checks that any guess typed by the user is either rejected or parsed as a finite number.
 fn guess(bytes: &[u8]) {
     let text = String::from_utf8_lossy(bytes);
-    let steps = REGISTRY.iter().flat_map(|entry| (entry.lessons)()).flat_map(|lesson| lesson.steps);
+    let steps = REGISTRY
+        .iter()
+        .flat_map(|entry| teaching::lessons_of(entry))
+        .flat_map(|lesson| lesson.steps);
     for ask in steps.filter_map(|step| step.ask.as_ref()) {
         let Some(guess) = ask.guess else { continue };
         let reading =

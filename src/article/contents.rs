@@ -3,9 +3,10 @@
 use super::{ENDING, chapter_id, outline};
 use crate::markup::top_bar::CHEVRON;
 use crate::markup::{Html, address, div, handle, icon, link, tag};
-use explainer::lesson::{RECAP, timing};
+use explainer::Entry;
 use explainer::words::count;
-use explainer::{Entry, Lesson};
+use teaching::Lesson;
+use teaching::lesson::{RECAP, timing};
 
 /// The list is written twice: a wide window shows it in the margin, and a narrow one folded in the
 /// text.

@@ -8,12 +8,13 @@ use crate::markup::top_bar::neighbours;
 use crate::markup::{
     ARROW, Html, Words, address, div, fragment, handle, icon, link, tag, thumbnail,
 };
-use explainer::lesson::{IN_PRACTICE, RECAP, glossary, timing};
-use explainer::prose::blocks::{Block, blocks};
-use explainer::prose::{Piece, pieces};
-use explainer::{AGREES_WITH, Entry, Lesson, Registration};
+use explainer::{AGREES_WITH, Entry, Registration};
 use practice::url::{PRACTICE, with_topics};
 use std::collections::BTreeSet;
+use teaching::Lesson;
+use teaching::lesson::{IN_PRACTICE, RECAP, glossary, timing};
+use teaching::prose::blocks::{Block, blocks};
+use teaching::prose::{Piece, pieces};
 
 /// The band that closes an article's main page: its recap, and the deeper chapters.
 pub fn of_main_way(topic: &Registration) -> Html {

@@ -4,9 +4,9 @@
 use crate::markup::algorithm::{status, value};
 use crate::markup::{Html, fragment, handle, tag};
 use explainer::Entry;
-use explainer::algorithm::listing::{self, SourceLine};
-use explainer::algorithm::{Cursor, Walkthrough};
-use explainer::lesson::library;
+use teaching::algorithm::listing::{self, SourceLine};
+use teaching::algorithm::{Cursor, Walkthrough};
+use teaching::lesson::library;
 
 const KEYWORDS: [&str; 31] = [
     "Self", "as", "break", "const", "continue", "crate", "dyn", "else", "enum", "false", "fn",

@@ -19,9 +19,10 @@ pub use pictures::{Pictures, Stills};
 use crate::explainers::{TOPICS, find};
 use crate::markup::top_bar::{Depth, Topic, topic_bar};
 use crate::markup::{Html, Words, address, div, handle, link, main_of, tag, written_page};
-use explainer::lesson::{Outline, archive, timing};
 use explainer::words::count;
-use explainer::{Entry, Lesson, Registration, Step, StepName, prose};
+use explainer::{Entry, Registration};
+use teaching::lesson::{Outline, archive, timing};
+use teaching::{Lesson, Step, StepName, prose};
 
 /// The name of the article's recap in addresses.
 const ENDING: &str = "remember";
@@ -50,14 +51,14 @@ fn all_topics() -> Vec<Topic> {
 }
 
 fn outline(entry: &Entry) -> Outline {
-    Outline::of((entry.lessons)())
+    Outline::of(teaching::lessons_of(entry))
 }
 
 /// The chapters with pages of their own. An archived lesson keeps one, for old links.
 fn chapters_on_own_pages(entry: &Entry) -> impl Iterator<Item = &'static Lesson> {
     archive::with_live_lessons(entry)
         .into_iter()
-        .filter(|lesson| lesson.depth == explainer::lesson::Depth::Deeper)
+        .filter(|lesson| lesson.depth == teaching::lesson::Depth::Deeper)
 }
 
 /// The main way, then the deeper chapters. Their pictures go to `pictures`.

@@ -6,10 +6,11 @@ use super::{Pictures, chapter_id, outline};
 use crate::markup::controls::first_control;
 use crate::markup::run_marks::Described;
 use crate::markup::{Html, Words, address, div, fragment, handle, icon, link, prompts, tag};
-use explainer::lesson::{Control, timing};
-use explainer::snapshots::Screen;
 use explainer::words::count;
-use explainer::{Entry, Lesson, Registration, Step, handout};
+use explainer::{Entry, Registration};
+use teaching::lesson::{Control, timing};
+use teaching::snapshots::Screen;
+use teaching::{Lesson, Step, handout};
 
 const DOWN: &str = "M12 4v15M6 13l6 6 6-6";
 

@@ -7,11 +7,12 @@ use crate::thumbnails;
 use draw::chart;
 use draw::scene::Scene;
 use draw::sheet::{Placed, Sheet};
-use explainer::handout::{self, Plots};
-use explainer::lesson::{Depth, archive};
 use explainer::listing::WHOLE;
-use explainer::snapshots::{self, Screen};
-use explainer::{Entry, Lesson, Player, Step, StepName, description};
+use explainer::{Entry, Player};
+use teaching::handout::{self, Plots};
+use teaching::lesson::{Depth, archive};
+use teaching::snapshots::{self, Screen};
+use teaching::{Lesson, Step, StepName, description};
 
 /// The windows in which the style sheets give a figure the size of a phone's.
 const PHONES: &str = "screen and (max-width: 560px)";

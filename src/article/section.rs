@@ -9,12 +9,13 @@ use crate::markup::run_marks::{self, Described};
 use crate::markup::{
     Html, Words, address, button, div, fragment, handle, icon, link, prompts, tag,
 };
-use explainer::algorithm::{Cursor, Rules, Walkthrough};
-use explainer::handout::{self, Plots};
-use explainer::lesson::{ArticleMode, Depth, Variation};
 use explainer::player::Timeline;
-use explainer::snapshots::Screen;
-use explainer::{Entry, Lesson, Player, Readout, Step, StepName, revision};
+use explainer::{Entry, Player, Readout, revision};
+use teaching::algorithm::{Cursor, Rules, Walkthrough};
+use teaching::handout::{self, Plots};
+use teaching::lesson::{ArticleMode, Depth, Variation};
+use teaching::snapshots::Screen;
+use teaching::{Lesson, Step, StepName};
 
 /// The SVG path of the play icon.
 const PLAY: &str = "M7 5l12 7-12 7z";
@@ -210,7 +211,7 @@ mod tests {
     #[test]
     fn a_figure_has_a_name_and_its_still_begins_with_the_note() {
         let entry = crate::explainers::find("hash-ring").unwrap();
-        let lesson = (entry.lessons)().last().unwrap();
+        let lesson = teaching::lessons_of(entry).last().unwrap();
         let html = section(
             entry,
             lesson,

@@ -11,9 +11,9 @@
 
 use super::name::Name;
 use super::{MOST_EXERCISES, TITLE, code_of, heading_of, short_digest};
-use explainer::lesson::draft::LineError;
 use link::Link;
 use practice::Answer;
+use teaching::lesson::draft::LineError;
 
 pub const HEAD: &str = "Moving Parts homework, format ";
 const FORMAT: u32 = 1;

@@ -20,13 +20,14 @@ pub mod table;
 #[cfg(test)]
 mod tests;
 
-use explainer::lesson::draft::LineError;
+use explainer::Entry;
 use explainer::words::count;
-use explainer::{Entry, formats};
 use link::Link;
 use practice::url::{self, EXAM, HOMEWORK, OURS, OWN};
 use practice::{Exercise, Variant};
 use secret::Secret;
+use teaching::formats;
+use teaching::lesson::draft::LineError;
 
 pub const MOST_EXERCISES: usize = 80;
 pub const MOST_STUDENTS: usize = 300;

@@ -4,8 +4,8 @@ use super::still::Still;
 use super::table::to_variant;
 use super::{Exam, Page};
 use crate::markup::{self, Html, Words, div, escaped, fragment, tag};
-use explainer::snapshots::Screen;
 use practice::{Answer, Candidate, Exercise, QuestionKind, Variant, formatting};
+use teaching::snapshots::Screen;
 
 /// Students times exercises. Each question has a picture, which the browser must keep and print.
 pub const MOST_QUESTIONS: usize = 2_000;
@@ -38,7 +38,7 @@ fn blank() -> Html {
 
 /// A question's text, with space for the answer. It names its sheet, since pages get separated.
 pub fn question(sheet: usize, number: usize, variant: &Variant, still: Option<&Still>) -> Html {
-    let words = Words { readouts: &[], run: still.map(|still| &*still.run) };
+    let words = Words { readouts: &[], run: still.map(|still| &*still.run as _) };
     let option = |candidate: &Candidate| tag("li").child(words.line(&candidate.words));
     let space = match variant.question_kind {
         // Capitals would be mistaken for the names of replicas.

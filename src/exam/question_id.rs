@@ -3,9 +3,9 @@
 
 use super::short_digest;
 use explainer::Meta;
-use explainer::formats::exams::run_up_to_1_1;
 use link::Link;
 use practice::{Exercise, Variant};
+use teaching::formats::exams::run_up_to_1_1;
 
 const REVISION: &str = ", model ";
 

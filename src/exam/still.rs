@@ -3,8 +3,8 @@
 use super::Runnable;
 use draw::scene::Scene;
 use explainer::Player;
-use explainer::snapshots::Screen;
 use practice::Variant;
+use teaching::snapshots::Screen;
 
 pub struct Still {
     pub scene: Scene,

@@ -4,9 +4,9 @@ use super::draft::Draft;
 use super::suggestion::control_for;
 use crate::state::PageState;
 use crate::state::own_figure::chart_named;
-use explainer::figure::{MOST_CONTROLS, name_of};
-use explainer::lesson::Control;
 use questions::Setting;
+use teaching::figure::{MOST_CONTROLS, name_of};
+use teaching::lesson::Control;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct OfferedChart {
@@ -22,12 +22,12 @@ pub struct OfferedChart {
 /// The charts of the open question, or of the one to which a reopened figure's chart belongs. The
 /// charts of other questions would not fit the run.
 pub fn offered_charts(state: &PageState, chosen: Option<&str>) -> Vec<OfferedChart> {
-    let of_chosen = chosen.and_then(|name| chart_named(state.entry, name));
+    let of_chosen = chosen.and_then(|name| chart_named(state.topic.entry()?, name));
     let Some(question) = of_chosen.map(|(question, _)| question).or(state.question()) else {
         return Vec::new();
     };
     let offer = |setting: &Setting| {
-        let control = control_for(question, setting, state.run())?;
+        let control = control_for(question, setting, state.extras()?)?;
         let metrics = setting.metrics().into_iter().map(|index| &question.metrics[index]);
         Some(OfferedChart {
             name: question.chart_name(setting),

@@ -1,13 +1,13 @@
 //! What an author has typed and chosen in the figure editor, and the link that results.
 
-use explainer::Picture;
-use explainer::figure::{self, Figure, Opens};
-use explainer::lesson::Control;
 use explainer::overlay::{self, NOTE_KEY, PLAIN, THINGS_KEY};
 use link::Link;
 use link::frame::{self, Frame, Kind, Show};
 use sim::Micros;
 use std::collections::BTreeMap;
+use teaching::Picture;
+use teaching::figure::{self, Figure, Opens};
+use teaching::lesson::Control;
 
 /// The caption's key in `Draft::texts`. Names and the note have the keys of their link parts.
 pub const CAPTION: &str = "caption";

@@ -1,15 +1,15 @@
 //! The names of saved files, by which an author tells their figures apart.
 
-use explainer::Player;
-use explainer::figure::Figure;
+use explainer::PlainPlayer;
 use link::Link;
+use teaching::figure::Figure;
 
 /// The most characters between the topic and the time.
 const MOST_LETTERS: usize = 48;
 
 /// The name of a file, without its ending: the topic and the figure's caption, or else the topic,
 /// the settings, the actions and the time. `run` only tells which parameters are settings.
-pub fn stem(link: &Link, run: &dyn Player) -> String {
+pub fn stem(link: &Link, run: &dyn PlainPlayer) -> String {
     let caption = Figure::of(link).map(|figure| figure.caption).unwrap_or_default();
     let mut words = words_of(&caption);
     let mut time = None;

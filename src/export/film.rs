@@ -1,8 +1,9 @@
 //! Plans an exported video: the run, simulation time and duration of each frame.
 
 use crate::state::own_figure::Times;
-use explainer::{Player, Step, handout};
+use explainer::PlainPlayer;
 use sim::{MS, Micros, SECOND, time};
+use teaching::{Step, handout};
 
 /// If a lesson's step would take more than this many seconds, the film shows it faster, as the page
 /// does.
@@ -36,7 +37,7 @@ pub struct VideoFrame {
 
 impl VideoFrame {
     /// Brings a run to this frame. Where a film rests, its sampled numbers are the page's.
-    pub fn go_to(self, run: &mut dyn Player) {
+    pub fn go_to(self, run: &mut dyn PlainPlayer) {
         run.seek(self.at);
         if self.hold >= REST {
             handout::refine(run);
@@ -186,7 +187,7 @@ mod tests {
                       - Run: `t=2`\n\n\
                       Text.";
         let [slow, still] =
-            explainer::lesson::read("01-a.md", lesson, "hash-ring", None).unwrap().steps
+            teaching::lesson::read("01-a.md", lesson, "hash-ring", None).unwrap().steps
         else {
             panic!("two steps")
         };

@@ -57,9 +57,9 @@ pub struct NamedRun<'a> {
 impl<'a> NamedRun<'a> {
     pub fn all(
         names: &'a [String],
-        runs: impl IntoIterator<Item = &'a mut Box<dyn Player>>,
+        runs: impl IntoIterator<Item = &'a mut dyn Player>,
     ) -> Vec<NamedRun<'a>> {
-        names.iter().zip(runs).map(|(name, run)| NamedRun { name, player: &mut **run }).collect()
+        names.iter().zip(runs).map(|(name, player)| NamedRun { name, player }).collect()
     }
 }
 
@@ -322,7 +322,7 @@ mod tests {
             let mut player = player(&format!("#/quorum?figure.caption={}", link::encode(&caption)));
             for (width, height) in [(360, None), (640, Some(480)), (1920, Some(1080))] {
                 let entry = crate::explainers::find("quorum").unwrap();
-                let figure = Rc::new(figure::Describing::begin(entry, &*player).finish());
+                let figure = Rc::new(figure::Describing::begin(&*player).finish());
                 let options = PictureOptions { height, ..PictureOptions::of_figure(figure, width) };
                 let sheet = drawn(&mut *player, &options);
                 let [picture, below] = &sheet.parts[..] else {

@@ -3,9 +3,9 @@
 
 use super::destinations::{Form, MarkdownPicture};
 use super::draft::{Content, Options, Size};
-use explainer::{figure, formats};
 use link::Link;
 use link::frame::{self, Kind};
+use teaching::{figure, formats};
 
 const NO_FIGURE: &str = "This text has no figure. Paste the figure’s link, or its whole code. For \
                          a saved figure, paste the text of its file.";

@@ -3,7 +3,8 @@
 use super::{NamedRun, text_scene};
 use draw::scene::{Layer, Scene, Shape, Token};
 use draw::sheet::Placed;
-use explainer::{Parts, Picture, Player, View};
+use explainer::{Parts, Player, View};
+use teaching::Picture;
 
 /// Below this width in layout units, two pictures are stacked vertically, as on a phone.
 const NARROW: f32 = 620.0;

@@ -2,12 +2,12 @@
 //! ends, and which controls the reader gets. The result should be fit to publish unchanged.
 
 use crate::state::PageState;
-use explainer::figure::{self, Figure};
-use explainer::lesson::Control;
 use explainer::{Assignment, Player, Tone};
 use link::Link;
 use questions::{Command, Question, Scale, Setting, Target};
 use sim::Micros;
+use teaching::figure::{self, Figure};
+use teaching::lesson::Control;
 
 // These durations are seconds of playback at the usual speed.
 
@@ -22,7 +22,7 @@ const USUAL_LENGTH: u64 = 8;
 
 /// The figure for a run outside any lesson.
 pub fn figure(state: &PageState) -> Figure {
-    let run = state.run();
+    let Some(run) = state.extras() else { return Figure::default() };
     let parts = state.parts();
     let shown = run.parts().iter().filter(|part| parts.has_listed(run.parts(), part));
     let of_question = state.question().map(|question| controls_of(question, run));
@@ -115,8 +115,8 @@ fn start_of_story(state: &PageState) -> Micros {
 /// The moment at which the actions up to now, or the story that is playing, have had their whole
 /// effect. Before it, as in the middle of a rebalance, the numbers in a picture are not the result.
 pub fn settled_moment(state: &PageState) -> Micros {
-    let run = state.run();
     let now = state.runs.now();
+    let Some(run) = state.extras() else { return now };
     let link = state.link();
     if let Some(question) = state.question()
         && question.is_story_in(run)
@@ -191,7 +191,7 @@ mod tests {
         let figure = figure(state);
         let moment = settled_moment(state).max(state.runs.now());
         let link = figure.link(&Link { at: Some(moment), ..state.link() });
-        let (run, complaints) = (state.entry.open)(&link);
+        let (run, complaints) = (state.topic.entry().unwrap().open)(&link);
         assert_eq!(complaints, []);
         (figure, run)
     }

@@ -77,10 +77,11 @@ mod build {
     use crate::explainers::TOPICS;
     use crate::front::record;
     use crate::learning::LessonRef;
-    use explainer::lesson::timing::minutes;
-    use explainer::lesson::{Depth, archive};
-    use explainer::{Entry, Lesson};
+    use explainer::Entry;
     use std::{fs, io};
+    use teaching::Lesson;
+    use teaching::lesson::timing::minutes;
+    use teaching::lesson::{Depth, archive};
 
     /// A reader who meets an exercise for the first time also watches its run, and reads why.
     const EXPLANATION_SECONDS: u32 = 20;

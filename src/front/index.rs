@@ -10,10 +10,9 @@ use super::{courses, record};
 use crate::explainers::TOPICS;
 use crate::learning::{LessonRef, course};
 use crate::markup::address;
-use explainer::lesson::{IN_PRACTICE, Outline, glossary};
 use explainer::listing::Category;
 use explainer::words::{capitalised, count};
-use explainer::{Lesson, Meta, Player, Registration, Step, algorithm, prose, revision};
+use explainer::{Meta, Player, Registration, revision};
 use link::Link;
 use parsers::known_errors::KnownError;
 use parsers::{diagnosis, paste};
@@ -21,6 +20,8 @@ use practice::url::{EXAM, PRACTICE, REVISE, with_topics};
 use questions::Question;
 use std::collections::BTreeSet;
 use std::io;
+use teaching::lesson::{IN_PRACTICE, Outline, glossary};
+use teaching::{Lesson, Step, algorithm, prose};
 
 pub fn write() -> io::Result<String> {
     let featured = HEADLINES.iter().map(|headline| headline.figure.topic);
@@ -30,7 +31,7 @@ pub fn write() -> io::Result<String> {
         let (player, _) = (entry.open)(&Link { slug: entry.meta.slug.into(), ..Link::default() });
         file += &topic_records(topic, &*player);
         let asked = reader_questions::of(entry.meta.slug)?;
-        for lesson in Outline::of((entry.lessons)()).chapters() {
+        for lesson in Outline::of(teaching::lessons_of(entry)).chapters() {
             file += &lesson_records(entry.meta, lesson, &asked);
         }
         for question in questions::of(entry) {

@@ -7,8 +7,8 @@
 //!
 //! Only their stems reach the browser, in the search index.
 
-use explainer::StepName;
 use std::io;
+use teaching::StepName;
 
 const FILE: &str = "search.txt";
 

@@ -4,7 +4,7 @@
 
 use super::records;
 use crate::learning::revision::{Recap, TopicRecaps};
-use explainer::lesson::Depth;
+use teaching::lesson::Depth;
 
 /// Reads the file. `None`: the text is something else, such as a host's error page.
 pub fn read(file: &str) -> Option<Vec<TopicRecaps<'_>>> {
@@ -34,11 +34,11 @@ pub use build::write;
 #[cfg(not(target_arch = "wasm32"))]
 mod build {
     use crate::front::record;
-    use explainer::Lesson;
-    use explainer::lesson::{Depth, Outline, archive};
-    use explainer::prose::blocks::{Block, blocks};
     use explainer::words::capitalised;
     use practice::remember::{self, Takeaway};
+    use teaching::Lesson;
+    use teaching::lesson::{Depth, Outline, archive};
+    use teaching::prose::blocks::{Block, blocks};
 
     /// The paragraphs of an essay's closing advice lean on its table and on its story. So the things
     /// to remember are the table's rows: “Choose: **Jump** · When: Servers are numbered.”
@@ -72,7 +72,7 @@ mod build {
         let mut file = String::new();
         for entry in crate::explainers::REGISTRY {
             file += &record(&["topic", entry.meta.slug, entry.meta.title]);
-            let advice = Outline::of((entry.lessons)()).advice();
+            let advice = Outline::of(teaching::lessons_of(entry)).advice();
             for lesson in archive::with_live_lessons(entry) {
                 let is_archived = archive::lessons(entry).iter().any(|it| it.slug == lesson.slug);
                 let kind = match lesson.depth {

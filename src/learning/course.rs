@@ -8,11 +8,11 @@
 
 use super::revision::SECTIONS_KEY;
 use super::{LessonRef, speaker_notes};
-use explainer::lesson::draft::LineError;
-use explainer::prose::{Piece, bracketed};
 use explainer::words::count;
 use link::Link;
 use sim::decimal::grouped;
+use teaching::lesson::draft::LineError;
+use teaching::prose::{Piece, bracketed};
 
 /// The version of the format. A file without the line `Format:` has version 1.
 const FORMAT: u32 = 1;

@@ -2,7 +2,7 @@
 
 use super::course;
 use crate::work::{Item, backup};
-use explainer::lesson::own;
+use teaching::lesson::own;
 
 /// No file that can be opened is larger.
 pub const MOST_BYTES: usize = backup::MOST_BYTES;

@@ -10,8 +10,8 @@ pub mod round;
 pub mod speaker_notes;
 pub mod writing;
 
-use explainer::lesson::{Lesson, StepName, own};
 use link::Link;
+use teaching::lesson::{Lesson, StepName, own};
 
 /// Enough of a lesson to recognise it and to open it again.
 #[derive(Clone, Debug, PartialEq)]

@@ -5,9 +5,9 @@
 use super::LessonRef;
 use super::course::{Course, Item};
 use super::memory::Memory;
-use explainer::StepName;
-use explainer::lesson::draft::LineError;
 use link::{decode, encode};
+use teaching::StepName;
+use teaching::lesson::draft::LineError;
 
 const HEAD: &str = "Moving Parts progress, format ";
 const FORMAT: u32 = 2;

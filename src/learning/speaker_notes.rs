@@ -1,9 +1,9 @@
 //! The students' copy of a teacher's own lesson, which has no speaker's notes.
 
-use explainer::lesson::lines::{Line, Lines, lines_of, mark_code};
-use explainer::lesson::{is_wrapped, own, properties};
 use link::{Link, packed};
 use std::ops::Range;
+use teaching::lesson::lines::{Line, Lines, lines_of, mark_code};
+use teaching::lesson::{is_wrapped, own, properties};
 
 /// The lesson's Markdown without its notes, or `None` if it has none. All other lines stay as they
 /// were written, so this also works for a lesson with a mistake, and the copy is never too long.
@@ -74,7 +74,7 @@ mod tests {
         for note in [NOTE, "* NOTES : Ask.\n", "- Notes: Ask,\n  wait,\nand go on.\n"] {
             for line_end in ["\n", "\r\n", "\r"] {
                 let text = LESSON.replace(NOTE, note).replace('\n', line_end);
-                let lesson = explainer::lesson::parse(&text, "").unwrap();
+                let lesson = teaching::lesson::parse(&text, "").unwrap();
                 assert!(lesson.steps[0].metadata.notes.starts_with("Ask"));
                 assert_eq!(removed_from(&text).as_ref(), Some(&copy), "{note}");
             }

@@ -4,8 +4,8 @@
 //! the browser scrolls there without scripts, and the fragment alone still names the article when
 //! the whole site is a single file.
 
-use explainer::lesson::Depth;
-use explainer::{Lesson, StepName};
+use teaching::lesson::Depth;
+use teaching::{Lesson, StepName};
 
 /// Separates topic and lesson in the name of a deeper chapter's page: `quorum--tail`.
 const CHAPTER: &str = "--";

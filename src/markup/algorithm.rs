@@ -4,8 +4,8 @@
 //! date.
 
 use super::{Html, div, handle, tag};
-use explainer::Step;
-use explainer::algorithm::{Cursor, LineStatus, Rule, Rules, Section};
+use teaching::Step;
+use teaching::algorithm::{Cursor, LineStatus, Rule, Rules, Section};
 
 /// The [`handle::LINE_STATUS`] of a line that ran, and of the one that decided the outcome.
 pub const RAN: &str = "ran";

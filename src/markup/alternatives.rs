@@ -1,9 +1,9 @@
 //! A step's table of alternatives as HTML.
 
 use super::{Html, button, div, handle, tag};
-use explainer::lesson::alternatives::{Alternatives, Cells, cell_text};
-use explainer::prose::keep_formulas;
 use link::Link;
+use teaching::lesson::alternatives::{Alternatives, Cells, cell_text};
+use teaching::prose::keep_formulas;
 
 /// `run` is the run in the picture. Without `cells`, the table is marked as not computed yet.
 pub fn table(table: &Alternatives, run: &Link, cells: Option<&[Cells]>) -> Html {

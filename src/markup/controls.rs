@@ -1,25 +1,26 @@
 //! A step's controls as HTML, and the positions of sliders.
 
 use super::{Html, Words, button, div, handle, tag};
-use explainer::lesson::control::option_after;
-use explainer::lesson::{Control, Input, SheetNumber};
-use explainer::{Kind, Player, SettingSpec, Step, prose};
+use explainer::{Kind, PlainPlayer, SettingSpec};
+use teaching::lesson::control::option_after;
+use teaching::lesson::{Control, Input, SheetNumber};
+use teaching::{Step, prose};
 
 /// Choices whose labels have at most this many letters in all are a row of buttons. Others are a
 /// drop-down list.
 const SHORT_CHOICES: usize = 34;
 
 /// One element for each of the step's controls, in their order, with the values of `run`.
-pub fn controls(step: &Step, run: &dyn Player) -> Html {
+pub fn controls(step: &Step, run: &dyn PlainPlayer) -> Html {
     these_controls(&step.controls, run)
 }
 
 /// Like `controls`, but only the first one.
-pub fn first_control(step: &Step, run: &dyn Player) -> Html {
+pub fn first_control(step: &Step, run: &dyn PlainPlayer) -> Html {
     these_controls(step.controls.get(..1).unwrap_or_default(), run)
 }
 
-fn these_controls(controls: &[Control], run: &dyn Player) -> Html {
+fn these_controls(controls: &[Control], run: &dyn PlainPlayer) -> Html {
     let numbered = |(index, each): (usize, &Control)| {
         control(each, run).data(handle::CONTROL, &format!("{index}"))
     };
@@ -27,7 +28,7 @@ fn these_controls(controls: &[Control], run: &dyn Player) -> Html {
 }
 
 /// The element for one control: a slider, a choice, a button or a text field.
-fn control(control: &Control, run: &dyn Player) -> Html {
+fn control(control: &Control, run: &dyn PlainPlayer) -> Html {
     let words = Words { run: Some(run), ..Words::default() };
     // In these closures, `usual` is the label to use if the step gives the control none.
     let label = |usual| if control.label.is_empty() { usual } else { &*control.label };
@@ -61,17 +62,13 @@ fn control(control: &Control, run: &dyn Player) -> Html {
         Ok(Input::Stops(stops)) => {
             slider("", [0, stops.last() as i64, stops.own as i64], stops.label(stops.own))
         }
-        Ok(Input::SheetNumber { name }) => match SheetNumber::find(run, name) {
-            Ok(number) => {
-                let position = number.position_in(run).unwrap_or(0);
-                slider(
-                    name,
-                    [0, number.values.len() as i64 - 1, position as i64],
-                    &number.value_in(run),
-                )
-            }
-            Err(_) => tag("span"),
-        },
+        Ok(Input::SheetNumber { name }) => {
+            let Some(run) = run.extras() else { return tag("span") };
+            let Ok(number) = SheetNumber::find(run, name) else { return tag("span") };
+            let position = number.position_in(run).unwrap_or(0);
+            let last = number.values.len() as i64 - 1;
+            slider(name, [0, last, position as i64], &number.value_in(run))
+        }
         Ok(Input::Choice { index, spec, options }) => frame(spec.label)
             .child(choice(&spec, &options, run.setting_value(index)).label(&name(spec.label))),
         Ok(Input::Toggle { index, options, .. }) => button("pill")
@@ -105,11 +102,14 @@ fn control(control: &Control, run: &dyn Player) -> Html {
 }
 
 /// The value that a control shows. `None` for a button or a text field.
-pub fn value_of(control: &Control, run: &dyn Player) -> Option<String> {
+pub fn value_of(control: &Control, run: &dyn PlainPlayer) -> Option<String> {
     match control.input(run.schema()).ok()? {
         Input::Slider { index, spec } => Some(spec.show(run.setting_value(index))),
         Input::Stops(stops) => Some(stops.label(stops.own).into()),
-        Input::SheetNumber { name } => Some(SheetNumber::find(run, name).ok()?.value_in(run)),
+        Input::SheetNumber { name } => {
+            let run = run.extras()?;
+            Some(SheetNumber::find(run, name).ok()?.value_in(run))
+        }
         Input::Choice { index, options, .. } => {
             let chosen = options.into_iter().find(|(value, _)| *value == run.setting_value(index));
             chosen.map(|(_, label)| label)

@@ -1,6 +1,6 @@
 //! The texts of our lessons for a reader of paper, who can drag and press nothing.
 
-use explainer::prose::blocks::{Block, blocks};
+use teaching::prose::blocks::{Block, blocks};
 
 /// A sentence that begins like this asks the reader to operate the figure.
 const GESTURES: [&str; 6] = ["drag ", "try dragging ", "press ", "click ", "tap ", "slide "];

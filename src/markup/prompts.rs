@@ -3,8 +3,8 @@
 use super::run_marks::Described;
 use super::words::with_names_kept;
 use super::{Html, Words, button, div, fragment, handle, tag};
-use explainer::Predict;
-use explainer::lesson::Task;
+use teaching::Predict;
+use teaching::lesson::Task;
 
 /// If an option has more characters than this, each option gets a line of its own.
 const SHORT_OPTION: usize = 15;

@@ -3,10 +3,11 @@
 //! Marks and live values have their room from the start, so that nothing moves when they appear.
 
 use super::{Html, div, handle, prompts, tag};
-use explainer::fact::{Evidence, evidence};
-use explainer::lesson::alternatives::CellName;
-use explainer::prose::{Piece, pieces};
-use explainer::{Player, Readout, Step};
+use explainer::{Player, Readout};
+use teaching::Step;
+use teaching::fact::{Evidence, evidence};
+use teaching::lesson::alternatives::CellName;
+use teaching::prose::{Piece, pieces};
 
 /// The run that a text describes.
 #[derive(Clone, Copy, PartialEq)]

@@ -3,11 +3,11 @@
 
 use super::{Html, fragment, handle, link, tag};
 use draw::scene::Token;
-use explainer::description::{is_proper_name, proper_names, split_at_names};
-use explainer::prose::blocks::{Block, CodeLine, LINE_BREAK, blocks};
-use explainer::prose::list::Item;
-use explainer::prose::{InlineStyle, Piece, keep_formulas, pieces};
-use explainer::{Player, Readout};
+use explainer::{PlainPlayer, Readout};
+use teaching::description::{is_proper_name, proper_names, split_at_names};
+use teaching::prose::blocks::{Block, CodeLine, LINE_BREAK, blocks};
+use teaching::prose::list::Item;
+use teaching::prose::{InlineStyle, Piece, keep_formulas, pieces};
 
 /// What a text is about. The default is for texts without a run.
 #[derive(Clone, Copy, Default)]
@@ -15,7 +15,7 @@ pub struct Words<'a> {
     /// The values for names such as `{moved}`.
     pub readouts: &'a [Readout],
     /// The run whose things give words their colours.
-    pub run: Option<&'a dyn Player>,
+    pub run: Option<&'a dyn PlainPlayer>,
 }
 
 impl Words<'_> {

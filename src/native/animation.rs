@@ -1,13 +1,13 @@
 //! `animate LINK [WIDTH]` prints a link's figure as an animated SVG.
 
 use super::{links, print_line};
-use explainer::figure::Figure;
 use explainer::revision;
 use moving_parts::export::animated::{self, Plays};
 use moving_parts::export::figure::Describing;
 use moving_parts::export::{LEAST, MOST};
 use moving_parts::state::own_figure::chart_named;
 use std::io::{Error, Result, Write};
+use teaching::figure::Figure;
 
 pub fn print(fragment: &str, width: &str) -> Result<()> {
     let width =
@@ -32,7 +32,7 @@ pub fn print(fragment: &str, width: &str) -> Result<()> {
     }
     links::ensure_valid(&complaints)?;
 
-    let figure = Describing::begin(entry, &*run).finish();
+    let figure = Describing::begin(&*run).finish();
     let title = figure.title(&*run).to_string();
     let recording = animated::of_figure(&mut *run, figure.into(), width);
     print_line!("{}", recording.svg(&title, Plays::InALoop, "").trim_end());

@@ -1,12 +1,12 @@
 //! Finds the mistakes in exercises, for `native check`.
 
-use explainer::lesson::draft::LineError;
-use explainer::lesson::{FileError, library};
 use moving_parts::exam::no_explainer;
 use moving_parts::explainers::{TOPICS, find};
 use practice::{Exercise, laws};
 use std::io;
 use std::path::Path;
+use teaching::lesson::draft::LineError;
+use teaching::lesson::{FileError, library};
 
 /// The topic whose folder of exercises has this file.
 pub fn topic_of(path: &Path) -> Option<&'static str> {

@@ -1,9 +1,7 @@
 //! Lessons on the command line: their files for the page, their mistakes, and their words.
 
 use super::{exercises, fail_with, in_file, marks};
-use explainer::lesson::draft::LineError;
-use explainer::lesson::{FileError, StepRun, archive, glossary, library, own};
-use explainer::{Readout, Registration, Step, prose};
+use explainer::{Readout, Registration};
 use moving_parts::article::listing;
 use moving_parts::exam::archive::is_archive;
 use moving_parts::exam::hand_in::is_hand_in;
@@ -16,6 +14,9 @@ use moving_parts::markup::algorithm::listings_file;
 use parsers::encoding::document_text;
 use std::path::{Path, PathBuf};
 use std::{fs, io};
+use teaching::lesson::draft::LineError;
+use teaching::lesson::{FileError, StepRun, archive, glossary, library, own};
+use teaching::{Step, prose};
 
 /// Writes `DIR/SLUG.txt` with the lessons of each topic, its archive, the source code that they
 /// include, the glossary and the exercises.

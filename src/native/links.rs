@@ -1,9 +1,10 @@
 //! The links and topics that commands get as arguments.
 
-use explainer::{Entry, formats};
+use explainer::Entry;
 use link::{Complaint, Link};
 use moving_parts::explainers::{REGISTRY, corrections, find};
 use std::io::{Error, Result};
+use teaching::formats;
 
 /// Takes a fragment or a whole URL.
 pub fn parse(url: &str) -> (Link, Vec<Complaint>) {

@@ -130,7 +130,7 @@ fn print_found(query: &str) -> io::Result<()> {
         print_line!("{} {}", hit.link(), hit.page.title);
         // On the standard error output, so that scripts still read one line for each result.
         if let Some(sentence) =
-            found.sentence(hit, &explainer::lesson::library::bundle(hit.page.topic)?)
+            found.sentence(hit, &teaching::lesson::library::bundle(hit.page.topic)?)
         {
             eprintln!("    {sentence}");
         }

@@ -1,10 +1,6 @@
 //! Writes the site's pages, each from index.html with its own content, and the sitemap.
 
-use explainer::lesson::Outline;
-use explainer::{
-    Registration,
-    lesson::{archive, library},
-};
+use explainer::Registration;
 use moving_parts::article::{self, Pictures, Stills};
 use moving_parts::explainers::{REGISTRY, TOPICS};
 use moving_parts::front::courses;
@@ -14,6 +10,8 @@ use moving_parts::markup::escaped;
 use std::fmt::Write;
 use std::path::Path;
 use std::{fs, io};
+use teaching::lesson::Outline;
+use teaching::lesson::{archive, library};
 
 /// The page without content, which `embed.js` opens.
 const BARE: &str = "app.html";
@@ -221,7 +219,7 @@ fn sitemap(url: &str) -> String {
     let mut files = vec![String::new(), address::article(CHECKED)];
     for entry in REGISTRY {
         let slug = entry.meta.slug;
-        let deeper = Outline::of((entry.lessons)()).deeper.iter();
+        let deeper = Outline::of(teaching::lessons_of(entry)).deeper.iter();
         files.push(address::article(slug));
         files.extend(deeper.map(|lesson| address::article(&address::page_of(slug, lesson))));
     }
@@ -312,7 +310,7 @@ fn head(words: &HeadMetadata, url: &str) -> String {
             let file = archive::site_file(slug);
             let _ = writeln!(out, "<meta name=\"archive-{slug}\" content=\"lessons/{file}\">");
         }
-        if archive::lesson_named(entry, explainer::algorithm::CHAPTER).is_some() {
+        if archive::lesson_named(entry, teaching::algorithm::CHAPTER).is_some() {
             let file = moving_parts::markup::algorithm::listings_file(slug);
             let _ = writeln!(out, "<meta name=\"rust-{slug}\" content=\"lessons/{file}\">");
         }

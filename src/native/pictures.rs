@@ -4,11 +4,12 @@ use super::{in_file, links, print_line};
 use draw::svg::svg;
 use draw::theme::Theme;
 use explainer::listing::Thumbnail;
-use explainer::{Gutters, Parts, Player, View, handout, lesson::archive};
+use explainer::{Gutters, Parts, Player, View};
 use moving_parts::thumbnails;
 use std::fs;
 use std::io::{Error, Result, Write};
 use std::path::Path;
+use teaching::{handout, lesson::archive};
 
 const MOST_PIXELS: f32 = 100_000.0;
 
@@ -83,7 +84,7 @@ pub fn draw(fragment: &str, room: &str, picture: &str, parts: &str) -> Result<()
 pub fn steps(name: &str, room: &str, folder: &str) -> Result<()> {
     let (slug, only) = name.split_once('/').unwrap_or((name, ""));
     let entry = links::topic(slug)?;
-    let lessons: Vec<_> = (entry.lessons)().iter().map(|lesson| lesson.slug).collect();
+    let lessons: Vec<_> = teaching::lessons_of(entry).iter().map(|lesson| lesson.slug).collect();
     if !only.is_empty() && archive::lesson_named(entry, only).is_none() {
         return Err(Error::other(format!(
             "“{only}” is not a lesson of {slug}; use one of {}",

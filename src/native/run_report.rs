@@ -1,10 +1,11 @@
 //! `native tell`: runs the simulation of a link, and prints what happens as text.
 
 use super::{lessons, links, print_line};
-use explainer::{Entry, Player, Step, Verdict, handout, lesson::archive, revision};
+use explainer::{Entry, Player, Verdict, revision};
 use link::{Complaint, Link};
 use sim::time;
 use std::io::{self, Write};
+use teaching::{Step, handout, lesson::archive};
 
 /// Prints any errors in the fragment, the events, and the final checks and readouts. Fails after
 /// that if the fragment has errors.

@@ -15,7 +15,7 @@ pub fn review(slug: &str, folder: &str) -> io::Result<()> {
     let entry = links::topic(slug)?;
     fs::create_dir_all(folder).map_err(in_file(folder))?;
 
-    for lesson in (entry.lessons)() {
+    for lesson in teaching::lessons_of(entry) {
         for step in lesson.steps {
             if step.prompt().is_empty() {
                 continue;

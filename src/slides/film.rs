@@ -2,8 +2,9 @@
 
 use super::PICTURE;
 use draw::scene::Scene;
-use explainer::{Entry, Parts, Player, Step, View, handout};
+use explainer::{Entry, Parts, Player, View};
 use sim::Micros;
+use teaching::{Step, handout};
 
 /// An audience needs this long to find what moves.
 const LEAST_SECONDS: f64 = 4.0;

@@ -11,11 +11,12 @@ mod tests;
 pub use film::{Film, Timing, asked_scene};
 pub use pages::pages;
 
-use explainer::fact::Evidence;
-use explainer::lesson::StepKind;
-use explainer::prose;
-use explainer::snapshots::Screen;
-use explainer::{Entry, Lesson, Step, StepName, handout};
+use explainer::Entry;
+use teaching::fact::Evidence;
+use teaching::lesson::StepKind;
+use teaching::prose;
+use teaching::snapshots::Screen;
+use teaching::{Lesson, Step, StepName, handout};
 
 /// The width and height of the slide for which the other measures are given, in pixels.
 /// `assets/slides.css` has the same proportions.

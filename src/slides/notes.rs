@@ -1,8 +1,9 @@
 //! What the speaker reads, as plain text.
 
 use super::Slide;
-use explainer::prose::blocks::{Block, blocks};
-use explainer::{Readout, Step, prose};
+use explainer::Readout;
+use teaching::prose::blocks::{Block, blocks};
+use teaching::{Step, prose};
 
 const BETWEEN_PARAGRAPHS: &str = "\n\n";
 

@@ -5,7 +5,7 @@
 
 use super::Kind;
 use crate::export::deck::is_readable;
-use explainer::prose::blocks::{self, FENCE};
+use teaching::prose::blocks::{self, FENCE};
 
 type Splitter = fn(&str) -> Vec<&str>;
 

@@ -2,8 +2,8 @@
 
 use super::pages::points;
 use super::{Kind, Slide, notes};
-use explainer::Lesson;
-use explainer::prose::blocks;
+use teaching::Lesson;
+use teaching::prose::blocks;
 
 /// How many words a page gets, unless one point has more.
 const MOST_WORDS: usize = 40;

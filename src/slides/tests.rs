@@ -1,8 +1,8 @@
 use super::*;
 use crate::front::figures::HEADLINES;
-use explainer::lesson::Outline;
-use explainer::lesson::archive;
-use explainer::lesson::draft::DraftStep;
+use teaching::lesson::Outline;
+use teaching::lesson::archive;
+use teaching::lesson::draft::DraftStep;
 
 /// The lessons of the headline topics' articles, each with its topic.
 fn main_lessons() -> Vec<(&'static Entry, &'static Lesson)> {
@@ -10,7 +10,7 @@ fn main_lessons() -> Vec<(&'static Entry, &'static Lesson)> {
         HEADLINES.iter().map(|headline| crate::explainers::find(headline.figure.topic).unwrap());
     entries
         .flat_map(|entry| {
-            Outline::of((entry.lessons)()).main.iter().map(move |lesson| (entry, lesson))
+            Outline::of(teaching::lessons_of(entry)).main.iter().map(move |lesson| (entry, lesson))
         })
         .collect()
 }
@@ -22,7 +22,7 @@ const MOST_WORDS: usize = 60;
 fn every_question_fits_on_its_slide_and_has_no_gap() {
     let mut faults = Vec::new();
     for entry in crate::explainers::REGISTRY {
-        for step in (entry.lessons)().iter().flat_map(|lesson| lesson.steps) {
+        for step in teaching::lessons_of(entry).iter().flat_map(|lesson| lesson.steps) {
             let words = prose::plain(prompt(step), &[]);
             let is_too_long = words.split_whitespace().count() > MOST_WORDS;
             if is_too_long || words.starts_with('{') {

@@ -1,7 +1,7 @@
 //! The buttons in the bar of actions, which keep their places after a press.
 
 use super::PageState;
-use explainer::{ActionButton, Player};
+use explainer::{ActionButton, PlainPlayer};
 use questions::{Action, Command, MOST_ITEMS};
 
 /// A button in the bar. One whose action has become impossible stays there, disabled.
@@ -12,7 +12,7 @@ pub struct ButtonSlot {
 }
 
 /// The actions on the thing that the reader follows, and then the general ones.
-pub fn current_buttons(run: &dyn Player) -> Vec<ButtonSlot> {
+pub fn current_buttons(run: &dyn PlainPlayer) -> Vec<ButtonSlot> {
     let all = run.action_buttons();
     let on_followed = run.followed().into_iter().map(Some);
     let mut fitting: Vec<ButtonSlot> = Vec::new();
@@ -45,7 +45,7 @@ pub fn split_buttons(
 ) -> (Vec<ButtonSlot>, Vec<ButtonSlot>) {
     if let Some(actions) = asked_actions(state) {
         let asked: Vec<_> =
-            actions.iter().filter_map(|action| action.button(state.run())?.command).collect();
+            actions.iter().filter_map(|action| action.button(state.extras()?)?.command).collect();
         all.retain(|slot| !asked.contains(&Command::Act(slot.button.act.clone())));
         return (Vec::new(), all);
     }

@@ -5,7 +5,7 @@ use super::edits::Edit;
 use super::{Answer, Changed, PageState, Side};
 use draw::scene::Subject;
 use explainer::player::Change;
-use explainer::{Assignment, Drawn, Gesture, Player};
+use explainer::{Assignment, Drawn, Gesture, PlainPlayer};
 use link::Link;
 use link::frame::Show;
 
@@ -69,9 +69,8 @@ impl PageState {
             return self.lesson.step().is_none() && self.environment.shows(Show::ACTIONS);
         };
         // A form's commands change the user's data, and a step has no form to show or undo that.
-        let has_form = !self.run().form_label().is_empty();
         let is_fixed_figure = self.environment.is_embedded() && step.controls.is_empty();
-        self.open_question().is_none() && !has_form && !is_fixed_figure
+        self.open_question().is_none() && !self.has_form() && !is_fixed_figure
     }
 
     /// Does what the user has drawn, dragged or clicked in the picture. `clock_s` is the wall
@@ -135,7 +134,10 @@ impl PageState {
     }
 
     /// Pauses, and changes the first run once all earlier changes are computed.
-    pub(super) fn change_at_rest<T>(&mut self, change: impl FnOnce(&mut dyn Player) -> T) -> T {
+    pub(super) fn change_at_rest<T>(
+        &mut self,
+        change: impl FnOnce(&mut dyn PlainPlayer) -> T,
+    ) -> T {
         self.pause();
         self.finish_work();
         let result = change(&mut **self.runs.first_mut());
@@ -150,7 +152,7 @@ impl PageState {
             self.messages.clear();
         }
         self.waiting_actions.clear();
-        self.runs.begin_replacing_first((self.entry.begin)(link));
+        self.runs.begin_replacing_first(self.topic.begin(link));
         self.recompute();
     }
 

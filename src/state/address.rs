@@ -35,11 +35,11 @@ impl PageState {
 
         // A link without parameters opens the topic's example (its “first view”) instead of the
         // default run. Stating the seed prevents that.
-        let replacement = first_view::instead_of(self.entry, &link, &self.environment);
+        let replacement = first_view::instead_of(self.topic.meta(), &link, &self.environment);
         if replacement.is_some_and(|example| !self.has_form() || revision::names_run(&example)) {
             link.seed = Some(self.run().seed());
         }
-        let mut link = revision::stamped(link, self.entry.meta.corrections.len());
+        let mut link = revision::stamped(link, self.topic.meta().corrections.len());
         if let Some(place) = lesson.place.or(lesson.waiting) {
             // A teacher's own lesson travels in the link.
             link.parts.extend(place.lesson.link(place.lesson.first_step()).parts);
@@ -82,7 +82,7 @@ impl PageState {
         let page = if link.actions.is_empty() {
             run.annotated_text()
         } else {
-            run.open_beside(&Link::default()).0.annotated_text()
+            run.begin_plain_beside(&Link::default()).finish_plain().0.annotated_text()
         };
         *gap = (run.text_link_key().into(), page.text);
         Some(link::write(&link))
@@ -95,7 +95,7 @@ impl PageState {
             at: Some(self.runs.now()),
             ..self.run().link()
         };
-        revision::stamped(link, self.entry.meta.corrections.len())
+        revision::stamped(link, self.topic.meta().corrections.len())
     }
 
     /// The URL of an author's own figure stays as they have written it, because it has their

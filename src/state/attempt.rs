@@ -5,14 +5,14 @@
 //! time until which it plays. Methods that end in `_impl` are called through `step_commands`.
 
 use super::PageState;
-use explainer::Step;
-use explainer::fact::evidence;
-use explainer::lesson::{Attempt, SheetNumber};
 use explainer::overlay::{NOTE_KEY, NoteChoice};
 use explainer::player::Change;
 use link::frame::Show;
 use questions::TimedAction;
 use sim::Micros;
+use teaching::Step;
+use teaching::fact::evidence;
+use teaching::lesson::{Attempt, SheetNumber};
 
 /// For how many seconds a slide plays at most after a “what if”: an action that the presenter
 /// improvises, and that may need longer than the step allows for its own controls.
@@ -64,7 +64,8 @@ impl PageState {
         let Some(mut changed) = self.attempt() else { return Ok(()) };
         self.seek(self.runs.now().max(changed.earliest_action()));
         self.finish_work();
-        number.choose(position, self.run(), &mut changed)?;
+        let Some(run) = self.extras() else { return Ok(()) };
+        number.choose(position, run, &mut changed)?;
         self.attempt_anew(&|attempt| attempt.clone_from(&changed));
         Ok(())
     }
@@ -158,7 +159,7 @@ impl PageState {
         let outcome = self.change_at_rest(|run| {
             run.seek(run.now().max(earliest));
             run.seek(run.ready_at(action));
-            let before = evidence(run, step, &[]);
+            let before = run.extras().and_then(|run| evidence(run, step, &[]));
             run.begin(Change::Act(action)).map(|()| before)
         });
         // On a slide, a refused action must not play the answer.
@@ -243,6 +244,7 @@ impl PageState {
     pub fn meets_goal(&self) -> Option<bool> {
         let is_at_rest = !self.runs.is_busy() && self.is_at_end_of_step();
         let task = self.guided_step()?.task.as_ref()?;
-        is_at_rest.then(|| task.is_solved(self.run()))
+        let run = self.extras()?;
+        is_at_rest.then(|| task.is_solved(run))
     }
 }

@@ -4,7 +4,7 @@
 use super::edits::Edit;
 use super::history::Series;
 use super::{Changed, PageState, Side};
-use explainer::{Measured, Player};
+use explainer::{Measured, PlainPlayer};
 use std::cell::RefCell;
 
 /// Milliseconds of each frame that go to sampling.
@@ -31,7 +31,7 @@ pub struct Calculator {
 }
 
 /// Changes to the picture with a row for each line, if the calculator has one.
-fn show_rows(player: &mut dyn Player) {
+fn show_rows(player: &mut dyn PlainPlayer) {
     let Some(wanted) = player.worksheet().map(|worksheet| worksheet.row_picture) else { return };
     if let Some(index) = player.schema().iter().position(|spec| spec.key == wanted.key)
         && player.setting_value(index) != wanted.value
@@ -99,7 +99,7 @@ impl PageState {
         let (name, asked) = &mut *self.calculator.text_of_question.borrow_mut();
         if *name != question.name {
             *name = question.name;
-            *asked = (self.entry.open)(&question.run).0.annotated_text().text;
+            *asked = self.topic.begin(&question.run).finish_plain().0.annotated_text().text;
         }
         let asked = names_of_lines(asked);
         let own = names_of_lines(text);
@@ -122,7 +122,7 @@ impl PageState {
         }
         // The limit above applies to the text that the form shows now, which may be another text:
         // an interview has a design after its sheet. So try the text on a fresh run.
-        let (mut trial, _) = run.open_beside(&link::Link::default());
+        let (mut trial, _) = run.begin_plain_beside(&link::Link::default()).finish_plain();
         trial.set_text(text);
         trial.data_missing_from_link()?;
         let first_error = trial.annotated_text().notes.into_iter().find_map(|note| note.error);
@@ -171,7 +171,8 @@ impl PageState {
     /// Gives the nth number of the text this value. The picture follows at once, and a run that
     /// plays goes on.
     pub fn slide(&mut self, nth: usize, value: &str) -> Result<(), String> {
-        let text = self.edited_run().text_with_slider_at(nth, value)?;
+        let run = self.edited_extras().ok_or("there is no slider")?;
+        let text = run.text_with_slider_at(nth, value)?;
         let was_playing = self.playback.is_playing;
         self.edit(Edit::Data, Some(Series::Dragging(nth)), |state| state.replace_text(&text));
         self.follow_text();
@@ -192,7 +193,7 @@ impl PageState {
 
     /// A worksheet's text can be edited beside the picture, so its numbers need no sliders.
     pub fn has_sliders(&self) -> bool {
-        self.run().has_extras() && !self.has_worksheet() && self.run().sliders().is_some()
+        self.extras().is_some_and(|run| !self.has_worksheet() && run.sliders().is_some())
     }
 
     /// Whether the topic may have sampled results.
@@ -234,7 +235,7 @@ impl PageState {
 
     /// Gives all measurements made on this machine to the runs, because a new run has none.
     pub(super) fn pass_on_measurements(&mut self) {
-        for run in self.runs.iter_mut() {
+        for run in self.runs.iter_mut().filter_map(|run| run.extras_mut()) {
             for (key, found) in &self.calculator.measurements {
                 run.store_measurement(key, *found);
             }
@@ -269,7 +270,7 @@ mod tests {
             assert!(entry.fragment.len() < 100);
             let reloaded = open(entry.complete.as_ref().unwrap());
             assert_eq!((text_of(&reloaded), reloaded.messages.all()), (text, &[][..]));
-            let place = Place::start_of(&(state.entry.lessons)()[0]);
+            let place = Place::start_of(&state.lessons()[0]);
             assert_eq!(state.command(|state| state.enter(place)).1.left, Some(entry));
         }
     }

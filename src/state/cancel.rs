@@ -3,8 +3,8 @@
 use super::edits::{Edit, Edits, Snapshot};
 use super::run_on::Ending;
 use super::{Changed, PageState, place};
-use explainer::lesson::Attempt;
 use link::Link;
+use teaching::lesson::Attempt;
 
 /// The page's input at the last time that its runs were fully computed.
 pub(super) struct Computed {
@@ -67,7 +67,7 @@ impl PageState {
             // in place, and must be computed again.
             if !place::is_same_run(&self.run().link(), &before.link) {
                 let link = Link { at: Some(now), ..before.link.clone() };
-                self.runs.begin_replacing_first(self.run().begin_beside(&link));
+                self.runs.begin_replacing_first(self.run().begin_plain_beside(&link));
             }
             self.runs.begin_seek(now);
             self.recompute();
@@ -111,13 +111,17 @@ mod tests {
         ];
         for (index, change) in changes.into_iter().enumerate() {
             let mut state = open_heavy("#/kafka?consumers=2&do=1s:join&t=9");
-            let before = (state.address(), state.run().digest());
+            let before = (state.address(), state.extras().unwrap().digest());
             state.command(change);
             assert!(state.runs.is_busy(), "change {index}");
 
             state.command(PageState::cancel_work);
             state.command(PageState::finish_work);
-            assert_eq!((state.address(), state.run().digest()), before, "change {index}");
+            assert_eq!(
+                (state.address(), state.extras().unwrap().digest()),
+                before,
+                "change {index}"
+            );
             assert!(!state.can_revert(Back) && !state.playback.is_playing(), "change {index}");
         }
     }
@@ -127,7 +131,7 @@ mod tests {
         let mut state = open_heavy("#/kafka?lesson=shop.4");
         state.command(|state| state.attempt_setting("partitions", "3"));
         state.command(PageState::finish_work);
-        let before = (state.lesson.attempt.clone(), state.run().digest());
+        let before = (state.lesson.attempt.clone(), state.extras().unwrap().digest());
 
         let changes: [fn(&mut PageState); 2] =
             [|state| state.attempt_setting("consumers", "4"), |state| state.act("join")];
@@ -136,14 +140,14 @@ mod tests {
             assert!(state.runs.is_busy());
             state.command(PageState::cancel_work);
             state.command(PageState::finish_work);
-            assert_eq!((state.lesson.attempt.clone(), state.run().digest()), before);
+            assert_eq!((state.lesson.attempt.clone(), state.extras().unwrap().digest()), before);
         }
     }
 
     #[test]
     fn a_setting_that_is_changed_while_a_question_opens_is_kept() {
         let mut state = open_heavy("#/kafka");
-        state.ask(&questions::of(state.entry)[1]);
+        state.ask(&questions::of(state.topic.entry().unwrap())[1]);
         assert!(state.runs.is_busy());
         set_consumers(&mut state, 7);
         state.finish_work();
@@ -163,14 +167,15 @@ mod tests {
                 }
                 let question = state.question().unwrap();
                 let setting = &question.settings[0];
-                let scale = questions::Scale::of(question, setting, state.run(), None).unwrap();
+                let scale =
+                    questions::Scale::of(question, setting, state.extras().unwrap(), None).unwrap();
                 state.choose_stop(&scale, 2);
                 assert!(state.runs.is_busy());
                 state.play_story();
                 state.finish_work();
 
                 assert_eq!(state.run().setting_value(partitions), 7, "{fragment}");
-                assert_eq!(scale.position(state.run()), Some(2), "{fragment}");
+                assert_eq!(scale.position(state.extras().unwrap()), Some(2), "{fragment}");
                 assert!((1..=actions).contains(&state.link().actions.len()), "{fragment}");
             }
         }

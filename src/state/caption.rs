@@ -1,7 +1,8 @@
 //! Chooses the event that the caption describes.
 
 use super::PageState;
-use explainer::{Event, Picture, Player, Tone};
+use explainer::{Event, PlainPlayer, Tone};
+use teaching::Picture;
 
 /// For this many seconds, events of the steady workload do not replace a more important one.
 const READING_SECONDS: u64 = 6;
@@ -12,7 +13,7 @@ impl PageState {
         self.runs.iter().filter_map(|run| self.caption_of(run)).collect()
     }
 
-    fn caption_of(&self, run: &dyn Player) -> Option<Event> {
+    fn caption_of(&self, run: &dyn PlainPlayer) -> Option<Event> {
         let step = self.lesson.step().filter(|step| step.picture == Picture::Diagram);
         if let Some((head, text)) = step.and_then(|step| run.diagram_caption(step.parts)) {
             return Some(Event {

@@ -7,7 +7,7 @@ use super::edits::{Edit, Snapshot};
 use super::runs::Overrides;
 use super::{Changed, PageState, Side};
 use explainer::player::SettingsAccess;
-use explainer::{Assignment, SettingSpec};
+use explainer::{Assignment, PlainPlayer, Player, SettingSpec};
 use link::{Complaint, Link};
 use questions::Scale;
 
@@ -109,8 +109,13 @@ impl PageState {
     }
 
     /// The run whose settings and text the user edits.
-    pub fn edited_run(&self) -> &dyn explainer::Player {
+    pub fn edited_run(&self) -> &dyn PlainPlayer {
         self.runs.get(self.comparison.side).unwrap_or(self.run())
+    }
+
+    /// The same run with its topic's extras.
+    pub fn edited_extras(&self) -> Option<&dyn Player> {
+        self.edited_run().extras()
     }
 
     /// Starts or ends a comparison. Ending it reverts the settings that starting it changed in both
@@ -135,7 +140,7 @@ impl PageState {
 
     /// The question's first setting, at the end that is further from its present value.
     fn other_answer(&self) -> Option<Overrides> {
-        let run = self.run();
+        let run = self.extras()?;
         let question = self.question()?;
         let scale = question
             .settings
@@ -229,7 +234,7 @@ impl PageState {
     /// Computes the second run anew from the first, at once and not in slices.
     pub(super) fn update_second_run(&mut self) {
         if self.runs.are_compared() {
-            let (second, complaints) = self.runs.begin_second().finish();
+            let (second, complaints) = self.runs.begin_second().finish_plain();
             self.runs.set_second(Some(second));
             self.messages.extend(complaints);
         }

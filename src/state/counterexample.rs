@@ -64,7 +64,7 @@ impl PageState {
             state.messages.earlier_model = None;
             state.chosen_parts = state.run().first_parts();
             state.read_layers(&found.link);
-            state.runs.begin_replacing_first(state.run().begin_beside(&found.link));
+            state.runs.begin_replacing_first(state.run().begin_plain_beside(&found.link));
             state.recompute();
             state.finish_work();
         });
@@ -73,11 +73,13 @@ impl PageState {
     /// Plays the same steps with the remedy's settings, and returns what that gains and costs.
     pub fn show_remedy(&mut self, found: &Counterexample, remedy: &Remedy) -> Vec<Difference> {
         self.show_counterexample(found);
-        let before = self.run().final_results();
+        let final_results = |state: &PageState| state.extras().map(|run| run.final_results());
+        let before = final_results(self);
         self.set_settings(&remedy.settings);
         self.finish_work();
         self.replay_steps(found, self.run().settled_at());
-        gain_and_cost(&before, &self.run().final_results())
+        let Some((before, after)) = before.zip(final_results(self)) else { return Vec::new() };
+        gain_and_cost(&before, &after)
     }
 
     pub fn replay_counterexample(&mut self, found: &Counterexample) {
@@ -113,7 +115,7 @@ mod tests {
         let own_link = state.shared_link();
         let own = state.set_aside().unwrap();
         let report = Search::new(
-            &state.run().version().unwrap(),
+            &state.extras().unwrap().version(),
             quorum::REGISTRATION.faults.unwrap(),
             None,
         )

@@ -8,8 +8,8 @@
 use super::edits::Edit;
 use super::history::Series;
 use super::{PageState, Side};
-use explainer::player::{Change, SettingsAccess};
-use explainer::{Kind, SettingSpec};
+use explainer::player::Change;
+use explainer::{Kind, Player, SettingSpec};
 
 /// A setting that is not at its real default, although the reader has not chosen it.
 #[derive(Clone, Copy, PartialEq)]
@@ -33,7 +33,7 @@ const UNFOLDED_SETTINGS: usize = 3;
 
 /// The indices of settings that describe the reader's case, and so are never leftovers. If the
 /// topic does not list such settings itself, they are the unfolded ones that have no real default.
-fn settings_describing_case(settings: &dyn SettingsAccess) -> Vec<usize> {
+fn settings_describing_case(settings: &dyn Player) -> Vec<usize> {
     let defaults = settings.real_defaults();
     let schema = settings.schema();
     if !defaults.without_default.is_empty() {
@@ -46,7 +46,7 @@ fn settings_describing_case(settings: &dyn SettingsAccess) -> Vec<usize> {
         .collect()
 }
 
-fn leftovers_of(settings: &dyn SettingsAccess, chosen: &[usize]) -> Vec<Leftover> {
+fn leftovers_of(settings: &dyn Player, chosen: &[usize]) -> Vec<Leftover> {
     let defaults = settings.real_defaults();
     let describing_case = settings_describing_case(settings);
 
@@ -119,7 +119,7 @@ impl PageState {
     /// The first view: the question's run, or else the topic's demonstration.
     fn first_link(&self) -> link::Link {
         self.question()
-            .map_or_else(|| self.entry.meta.first_link(), |question| question.run.clone())
+            .map_or_else(|| self.topic.meta().first_link(), |question| question.run.clone())
     }
 
     /// The settings that the first view overrides, with their initial values.
@@ -135,7 +135,7 @@ impl PageState {
     /// The indices of the settings that Explore shows unfolded when no question is open: all that
     /// differ from their defaults, and then other main settings while there is room.
     pub fn featured_settings(&self) -> Vec<usize> {
-        let run = self.run();
+        let Some(run) = self.extras() else { return Vec::new() };
         let effective = (0..run.schema().len()).filter(|index| run.setting_matters(*index));
         let is_changed = |index: &usize| run.setting_value(*index) != run.schema()[*index].default;
         let (minor, main): (Vec<_>, Vec<_>) =
@@ -166,13 +166,18 @@ impl PageState {
     pub fn note_choices_of_link(&mut self) {
         let demonstrated = self.demonstrated_values();
         for leftover in self.all_leftovers() {
-            if !self.run().is_setting_folded(leftover.index)
+            if self.extras().is_some_and(|run| !run.is_setting_folded(leftover.index))
                 && !leftover.is_among(&demonstrated)
                 && leftover.value != leftover.spec.default
             {
                 self.note_chosen(leftover.index);
             }
         }
+    }
+
+    /// See `SettingRules::has_use_for`.
+    pub fn has_use_for(&self, name: &str) -> bool {
+        self.extras().is_some_and(|run| run.has_use_for(name))
     }
 
     pub(super) fn note_chosen(&mut self, index: usize) {
@@ -228,7 +233,7 @@ impl PageState {
     }
 
     fn all_leftovers(&self) -> Vec<Leftover> {
-        leftovers_of(self.run(), &self.chosen_settings)
+        self.extras().map_or(Vec::new(), |run| leftovers_of(run, &self.chosen_settings))
     }
 
     /// The leftovers that have an effect; none in the first view.

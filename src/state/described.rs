@@ -5,9 +5,9 @@
 
 use super::PageState;
 use explainer::SettingSpec;
-use explainer::lesson::Attempt;
 use explainer::overlay::NOTE_KEY;
 use link::Link;
+use teaching::lesson::Attempt;
 
 impl PageState {
     /// Whether the reader's run differs from the step's own. A control that is back at its first

@@ -42,7 +42,7 @@ pub struct Snapshot {
 enum Input {
     Version(Version),
     /// Only a calculator's text. This is used in a lesson, whose steps have a Reset for everything
-    /// else, and in a figure whose build of the topic cannot make versions.
+    /// else, and in a plain figure, which cannot make versions.
     Text(String),
 }
 
@@ -93,7 +93,7 @@ impl PageState {
 
     /// A remark such as “now 6” if actions have changed the quantity that a setting starts with.
     pub fn remark_on_setting(&self, index: usize) -> Option<String> {
-        let run = self.edited_run();
+        let run = self.edited_extras()?;
         let spec = run.schema().get(index)?;
         let present = spec.value_in(&run.present_values())?;
         if present == run.setting_value(index) {
@@ -103,9 +103,9 @@ impl PageState {
     }
 
     pub(super) fn snapshot(&self, edit: Edit) -> Option<Snapshot> {
-        let version = if self.lesson.shown_step().is_some() { None } else { self.run().version() };
-        let input = match version {
-            Some(version) => Input::Version(version),
+        let extras = if self.lesson.shown_step().is_some() { None } else { self.extras() };
+        let input = match extras {
+            Some(run) => Input::Version(run.version()),
             None if self.has_text() => Input::Text(self.run().annotated_text().text),
             None => return None,
         };
@@ -212,7 +212,9 @@ impl PageState {
                 self.waiting_actions.clear();
                 self.runs.abandon_openings();
                 let moment = if keeps_moment { self.runs.now() } else { wanted.now };
-                self.runs.first_mut().begin_restore(version, moment);
+                if let Some(run) = self.runs.first_mut().extras_mut() {
+                    run.begin_restore(version, moment);
+                }
             }
             Input::Text(text) => {
                 self.finish_work();

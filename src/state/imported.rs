@@ -27,10 +27,12 @@ impl PageState {
         self.note_stated_settings(&imported);
         let kept = self.own_settings();
         self.leave_question();
-        let complaints = self
-            .change_at_rest(|run| run.use_imported_data(imported.with_real_defaults(&*run, &kept)));
-        self.messages.extend(complaints);
-        if self.run().data_plays_at_once() {
+        let complaints = self.change_at_rest(|run| {
+            let run = run.extras_mut()?;
+            Some(run.use_imported_data(imported.with_real_defaults(run, &kept)))
+        });
+        self.messages.extend(complaints.unwrap_or_default());
+        if self.extras().is_some_and(|run| run.data_plays_at_once()) {
             self.play_until_settled();
         }
     }
@@ -39,7 +41,7 @@ impl PageState {
     /// `run.versus`. They become an edit of their own, and the runs before and after are compared.
     fn open_imported_run(&mut self, mut run: Link, imported: &Imported) {
         let changes = run.versus.take().unwrap_or_default();
-        run.slug = self.entry.meta.slug.into();
+        run.slug = self.topic.meta().slug.into();
         self.pause();
         self.edit(Edit::Run, None, |state| {
             state.end_comparison();

@@ -5,14 +5,15 @@ use super::history::History;
 use super::place::{self, OwnLesson, Place};
 use super::run_on::{Ending, StepResult};
 use super::{Host, PageState};
-use explainer::fact::Evidence;
-use explainer::lesson::{Attempt, archive, default_of};
-use explainer::{Entry, Lesson, Opened, Player, Predict, Readout, Step, StepName, handout};
+use explainer::{Entry, PlainOpening, PlainPlayer, Readout};
 use link::Complaint;
 use link::frame::Show;
 use sim::Micros;
 use std::cell::RefCell;
 use std::rc::Rc;
+use teaching::fact::Evidence;
+use teaching::lesson::{Attempt, archive, default_of};
+use teaching::{Lesson, Predict, Step, StepName, handout};
 
 /// The answer to a step's question: the chosen option or the typed number. Both are `None` if the
 /// reader only pressed Play.
@@ -78,7 +79,7 @@ pub struct LessonState {
     /// The edits of the step's run.
     pub(super) history: History<Snapshot>,
     /// The user's own run from before the lesson.
-    pub(super) explored: Option<Box<dyn Player>>,
+    pub(super) explored: Option<Box<dyn PlainPlayer>>,
     /// What “Back to the lesson” restores.
     pub(super) suspended: Option<StepRun>,
     guesses: Vec<Guess>,
@@ -96,7 +97,7 @@ struct Guess {
 
 /// A step's run, with what the user has done to it.
 pub(super) struct StepRun {
-    pub player: Box<dyn Player>,
+    pub player: Box<dyn PlainPlayer>,
     pub answer: Option<Answer>,
     pub attempt: Option<Attempt>,
     pub is_altered: bool,
@@ -104,7 +105,8 @@ pub(super) struct StepRun {
 }
 
 impl StepRun {
-    pub fn new((player, complaints): Opened) -> StepRun {
+    pub fn new(opening: Box<dyn PlainOpening>) -> StepRun {
+        let (player, complaints) = opening.finish_plain();
         StepRun { player, answer: None, attempt: None, is_altered: false, complaints }
     }
 }
@@ -191,14 +193,15 @@ impl PageState {
 
     /// Our lessons on the current topic.
     pub fn lessons(&self) -> &'static [Lesson] {
-        (self.entry.lessons)()
+        self.topic.entry().map_or(&[], teaching::lessons_of)
     }
 
     /// The lessons to list and to go through. An archived one is among them only while it is open.
     pub fn offered_lessons(&self) -> Vec<&'static Lesson> {
         let mut offered: Vec<&Lesson> = self.lessons().iter().collect();
         if let Some(place) = self.lesson.place
-            && archive::lessons(self.entry).iter().any(|lesson| place.is_in(lesson))
+            && let Some(entry) = self.topic.entry()
+            && archive::lessons(entry).iter().any(|lesson| place.is_in(lesson))
         {
             archive::insert_in_order(&mut offered, place.lesson);
         }
@@ -207,7 +210,7 @@ impl PageState {
 
     /// An empty name means the first lesson.
     pub fn lesson_named(&self, slug: &str) -> Option<&'static Lesson> {
-        place::lesson_named(self.entry, self.lesson.own.as_ref(), slug)
+        place::lesson_named(self.topic, self.lesson.own.as_ref(), slug)
     }
 
     /// The current lesson, or else the first.
@@ -227,11 +230,8 @@ impl PageState {
 
     /// The topic of a step. The steps of a teacher's own lesson may have different ones.
     pub fn entry_of(&self, step: &Step) -> Option<&'static Entry> {
-        let others = self.lesson.own.iter().flat_map(|own| &own.entries);
-        std::iter::once(&self.entry)
-            .chain(others)
-            .find(|entry| entry.meta.slug == step.topic)
-            .copied()
+        let others = self.lesson.own.iter().flat_map(|own| &own.entries).copied();
+        self.topic.entry().into_iter().chain(others).find(|entry| entry.meta.slug == step.topic)
     }
 
     /// The steps of a lesson that this page shows, in the order of their names.

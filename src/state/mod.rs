@@ -45,6 +45,7 @@ pub mod step_commands;
 mod story;
 #[cfg(test)]
 pub(crate) mod tests;
+mod topic;
 mod transport;
 mod walkthrough;
 mod workbench;
@@ -62,8 +63,9 @@ pub use place::{OwnLesson, Place};
 pub use playback::{SPEEDS, Tick};
 pub use question::{Asked, Question, take_question};
 pub use runs::Side;
+pub use topic::Topic;
 
-use explainer::{Entry, Parts, Player, View};
+use explainer::{Parts, PlainPlayer, Player, View};
 use sim::Micros;
 
 /// How long a command computes before the browser gets a turn.
@@ -74,8 +76,8 @@ type Deferred = Box<dyn FnOnce(&mut PageState)>;
 
 pub struct PageState {
     pub environment: Environment,
-    /// The topic. It changes between the steps of a teacher's own lesson.
-    pub entry: &'static Entry,
+    /// It changes between the steps of a teacher's own lesson.
+    pub topic: Topic,
     pub runs: runs::Runs,
     pub playback: playback::Playback,
     pub comparison: comparison::Comparison,
@@ -107,10 +109,10 @@ pub struct PageState {
 
 impl PageState {
     pub fn new(opened: OpenedLink, environment: Environment) -> PageState {
-        let OpenedLink { entry, link, asked, runs, lesson, messages, .. } = opened;
+        let OpenedLink { topic, link, asked, runs, lesson, messages, .. } = opened;
         let mut state = PageState {
             environment,
-            entry,
+            topic,
             chosen_parts: runs.first().first_parts(),
             runs,
             playback: Default::default(),
@@ -149,13 +151,18 @@ impl PageState {
     }
 
     /// The only run, or the first of two that are compared.
-    pub fn run(&self) -> &dyn Player {
+    pub fn run(&self) -> &dyn PlainPlayer {
         self.runs.first()
+    }
+
+    /// The same run with its topic's extras. `None` in a plain figure.
+    pub fn extras(&self) -> Option<&dyn Player> {
+        self.run().extras()
     }
 
     /// The simulated microseconds that pass in one real second at the usual speed.
     pub fn pace(&self) -> Micros {
-        self.entry.meta.pace
+        self.topic.meta().pace
     }
 
     /// Which optional parts of the picture to show. In a lesson the step decides; otherwise the

@@ -2,13 +2,13 @@
 //! lesson's run while the user explores a copy of it.
 
 use super::lesson::StepRun;
-use super::{Leaf, PageState, Place, place};
-use explainer::Lesson;
-use explainer::formats::links::is_handwritten;
-use explainer::lesson::{own, timing};
+use super::{Leaf, PageState, Place, Topic, place};
 use explainer::revision::{self, names_run};
 use link::Link;
 use link::frame::Kind;
+use teaching::Lesson;
+use teaching::formats::links::is_handwritten;
+use teaching::lesson::{own, timing};
 
 impl PageState {
     /// Opens a step, paused, and adds it to the browser's history.
@@ -18,7 +18,7 @@ impl PageState {
         if self.lesson.place != Some(place) {
             self.leave_address();
         }
-        self.show_step(place, StepRun::new((entry.open)(&step.link())));
+        self.show_step(place, StepRun::new((entry.begin)(&step.link())));
     }
 
     /// Opens a lesson at its opening, or else at its first step.
@@ -85,14 +85,20 @@ impl PageState {
         }
     }
 
+    /// The topic of a step, or else the page's.
+    fn topic_at(&self, place: Option<Place>) -> Topic {
+        let entry = place.and_then(Place::get).and_then(|step| self.entry_of(step));
+        entry.map_or(self.topic, Topic::WithExtras)
+    }
+
     fn show_step(&mut self, place: Place, run: StepRun) {
         self.pause();
         self.finish_work();
-        let entry = place.get().and_then(|step| self.entry_of(step)).unwrap_or(self.entry);
+        let topic = self.topic_at(Some(place));
         let before = std::mem::replace(self.runs.first_mut(), run.player);
-        if entry.meta.slug != self.entry.meta.slug {
+        if topic.meta().slug != self.topic.meta().slug {
             // A teacher's lesson has moved to another topic, so nothing of the old one applies.
-            self.entry = entry;
+            self.topic = topic;
             self.end_comparison();
             self.question = None;
             self.lesson.explored = None;
@@ -125,7 +131,7 @@ impl PageState {
         let Some(place) = self.lesson.place else { return };
         self.leave_address();
         self.finish_work();
-        let (mut copy, _) = self.run().open_beside(&self.run().link());
+        let (mut copy, _) = self.run().begin_plain_beside(&self.run().link()).finish_plain();
         copy.seek(self.runs.now());
         let suspended = StepRun {
             player: std::mem::replace(self.runs.first_mut(), copy),
@@ -175,12 +181,11 @@ impl PageState {
 
         let mut complaints = Vec::new();
         let own = if own_text.is_some() { self.lesson.own.as_ref() } else { None };
-        let place = place::find(self.entry, own, ("lesson", &link.lesson), &mut complaints);
-        let entry =
-            place.and_then(Place::get).and_then(|step| self.entry_of(step)).unwrap_or(self.entry);
-        let (link, earlier_model) = &revision::opened(entry.meta, &link);
+        let place = place::find(self.topic, own, ("lesson", &link.lesson), &mut complaints);
+        let topic = self.topic_at(place);
+        let (link, earlier_model) = &revision::opened(topic.meta(), &link);
         let needs_new_page = earlier_model.is_some()
-            || entry.meta.slug != link.slug
+            || topic.meta().slug != link.slug
             || link.versus.is_some() != self.runs.are_compared()
             || !complaints.is_empty();
         if needs_new_page {
@@ -191,9 +196,9 @@ impl PageState {
         let run = match self.lesson.suspended.take() {
             Some(suspended) if self.lesson.waiting == Some(place) => suspended,
             _ => {
-                let mut run = StepRun::new((entry.open)(&place::run_of(link, Some(place))));
+                let mut run = StepRun::new(topic.begin(&place::run_of(link, Some(place))));
                 place::hide_answer(&mut *run.player, Some(place));
-                run.is_altered = place::is_altered(entry, link, &*run.player, place);
+                run.is_altered = place::is_altered(topic, link, &*run.player, place);
                 run
             }
         };

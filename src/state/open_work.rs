@@ -63,7 +63,7 @@ fn is_replaced(before: &str, now: &str) -> bool {
 impl OpenWork {
     /// `None` if the page's topic has no text to edit.
     pub fn new(state: &PageState, store: &Store) -> Option<OpenWork> {
-        let kind = match state.entry.meta.slug {
+        let kind = match state.topic.meta().slug {
             "design" => Kind::Design,
             "interview" => Kind::Interview,
             _ if state.has_text() => Kind::Sheet,
@@ -163,7 +163,7 @@ impl OpenWork {
         // Actions can rewrite an example's text, at a moment that the page may not have reached.
         let text_after = |actions| {
             let link = Link { actions, at: Some(state.runs.end()), ..self.input.clone() };
-            let (at_end, _) = run.open_beside(&link);
+            let (at_end, _) = run.begin_plain_beside(&link).finish_plain();
             at_end.annotated_text().text
         };
         text_after(self.input.actions.clone()) != text_after(Vec::new())

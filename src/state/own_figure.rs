@@ -2,10 +2,11 @@
 //! take these from here.
 
 use super::PageState;
-use explainer::figure::{Figure, Opens};
-use explainer::{Entry, Player, Step};
+use explainer::{Entry, PlainPlayer};
 use questions::{Question, Setting};
 use sim::{Micros, SECOND};
+use teaching::Step;
+use teaching::figure::{Figure, Opens};
 
 /// An author has chosen a figure's length, so it may play for longer than a lesson's step.
 pub(super) const LONGEST_SECONDS: u64 = 30;
@@ -29,7 +30,7 @@ pub struct Times {
 
 impl Times {
     /// `step` is the figure's, and `run` is at the time of its link.
-    pub fn of(figure: &Figure, step: &Step, run: &dyn Player) -> Times {
+    pub fn of(figure: &Figure, step: &Step, run: &dyn PlainPlayer) -> Times {
         let (from, to) = match step.link().at.unwrap_or(0) {
             from if run.is_playable() => (from, step.until.max(from)),
             _ => (run.now(), run.now()),

@@ -1,11 +1,13 @@
 //! Which step of which lesson, and the explainers that a lesson needs.
 
-use explainer::lesson::archive;
+use super::Topic;
 use explainer::player::Timeline;
 use explainer::revision::names_run;
-use explainer::{Entry, Lesson, Player, Step, StepName};
+use explainer::{Entry, PlainPlayer};
 use link::{Complaint, Link};
 use std::hash::{Hash, Hasher};
+use teaching::lesson::archive;
+use teaching::{Lesson, Step, StepName};
 
 /// A step of a lesson.
 #[derive(Clone, Copy)]
@@ -63,24 +65,24 @@ pub struct OwnLesson {
 }
 
 /// The lesson with this name. An empty name means the first one.
-pub fn lesson_named(entry: &Entry, own: Option<&OwnLesson>, slug: &str) -> Option<&'static Lesson> {
+pub fn lesson_named(topic: Topic, own: Option<&OwnLesson>, slug: &str) -> Option<&'static Lesson> {
     match own {
         Some(own) if slug.is_empty() || slug == own.lesson.slug => Some(own.lesson),
-        _ => archive::lesson_named(entry, slug),
+        _ => archive::lesson_named(topic.entry()?, slug),
     }
 }
 
 /// The step that the link's parameter `key` names. If there is no such step, a complaint is added
 /// to `notes`.
 pub fn find(
-    entry: &Entry,
+    topic: Topic,
     own: Option<&OwnLesson>,
     (key, named): (&str, &Option<(String, usize)>),
     notes: &mut Vec<Complaint>,
 ) -> Option<Place> {
     let (slug, number) = named.as_ref()?;
     let place =
-        lesson_named(entry, own, slug).map(|lesson| Place { lesson, step: StepName(*number) });
+        lesson_named(topic, own, slug).map(|lesson| Place { lesson, step: StepName(*number) });
     let place = place.filter(|place| place.get().is_some());
     if place.is_none() {
         let why = "this lesson or step does not exist, so the link opens without it";
@@ -108,15 +110,15 @@ pub fn hide_answer(player: &mut dyn Timeline, place: Option<Place>) {
 
 /// Whether the run that `link` has opened differs from the step's, so that the step's text no
 /// longer applies.
-pub fn is_altered(entry: &Entry, link: &Link, player: &dyn Player, place: Place) -> bool {
+pub fn is_altered(topic: Topic, link: &Link, player: &dyn PlainPlayer, place: Place) -> bool {
     let Some(step) = place.get() else { return false };
     if !names_run(link) {
         return false;
     }
-    if step.topic != entry.meta.slug {
+    if step.topic != topic.meta().slug {
         return true;
     }
-    let (steps_run, _) = (entry.open)(&step.link());
+    let (steps_run, _) = topic.begin(&step.link()).finish_plain();
     !is_same_run(&steps_run.link(), &player.link())
 }
 

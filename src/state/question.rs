@@ -7,12 +7,12 @@
 use super::edits::Edit;
 use super::history::Series;
 use super::{Changed, Environment, PageState, Side};
-use explainer::lesson::archive;
 use explainer::revision::{names_run, stamped};
 use explainer::{Entry, Parts};
 use link::{Complaint, Link, QUESTION_KEY};
 use questions::{Scale, Target};
 use sim::Micros;
+use teaching::lesson::archive;
 
 pub use questions::Question;
 
@@ -157,18 +157,19 @@ impl PageState {
     /// the user's latest action plays again. If actions have moved or removed the chart's dot, they
     /// are removed first, so that the picture agrees with the controls.
     fn choose_asked_setting(&mut self, question: &'static Question, index: usize, value: i64) {
-        let actions_before = question.without_setup(&self.run().link().actions);
+        let Some(run) = self.extras() else { return };
+        let actions_before = question.without_setup(&run.link().actions);
         let has_chart = question.charted_settings().next().is_some();
         // While a change is computed, the run has its new settings but still its old world, which
         // would look as if actions had changed them back.
         let has_left_dot = !self.runs.is_input_pending()
-            && (!question.moved_settings(self.run()).is_empty()
-                || (has_chart && !question.keeps_dot(self.run())));
+            && (!question.moved_settings(run).is_empty()
+                || (has_chart && !question.keeps_dot(run)));
         // The actions of an author's figure are its point, whatever the chart assumes.
         let may_remove_actions =
             self.question().is_some() || self.remark_on_setting(index).is_some();
         if may_remove_actions && has_left_dot {
-            self.start_at_rest_with(question, index, value);
+            self.start_at_rest_with(&question.at_rest_with_settings_of(run), index, value);
             self.note_overruled_actions(actions_before);
             return;
         }
@@ -184,12 +185,10 @@ impl PageState {
         }
     }
 
-    /// Removes the user's actions, keeps the quantities that they have changed as settings, and
-    /// gives one setting a new value.
-    fn start_at_rest_with(&mut self, question: &Question, index: usize, value: i64) {
-        let link = question.at_rest_with_settings_of(self.run());
+    /// Opens a run without the user's actions, and gives one of its settings a new value.
+    fn start_at_rest_with(&mut self, link: &Link, index: usize, value: i64) {
         self.edit(Edit::Settings, Some(Series::Dragging(index)), |state| {
-            state.open_run(&link);
+            state.open_run(link);
             state.note_chosen(index);
             state.set_setting(Side::First, index, value);
         });
@@ -199,17 +198,18 @@ impl PageState {
     /// action.
     fn start_of_replay(&self, question: &Question) -> Option<Micros> {
         let now = self.runs.now();
-        let actions = self.run().link().actions;
+        let run = self.extras()?;
+        let actions = run.link().actions;
         let is_users_past_action = |action: &&(Micros, String)| {
             let (at, _) = action;
             *at <= now && !question.run.actions.contains(action)
         };
         let latest = actions.iter().rfind(is_users_past_action).map(|(at, _)| *at);
-        let Some(story) = question.story_for(self.run()) else { return latest };
+        let Some(story) = question.story_for(run) else { return latest };
         let start = story.at.unwrap_or(0);
         // A story without actions of its own only plays the run.
         let has_only_played = story.actions == actions && now > start && !question.run.play;
-        match question.delay_of_story(self.run()) {
+        match question.delay_of_story(run) {
             Some(delay) => Some(start + delay),
             None if has_only_played => Some(start),
             None => latest,
@@ -269,7 +269,7 @@ mod tests {
             let reloaded = open(&link::write(&state.address()));
             assert_eq!(name(&reloaded), Some(question.name));
             assert_eq!(reloaded.messages.all(), []);
-            let (expected, _) = (state.entry.open)(&question.run);
+            let (expected, _) = (state.topic.entry().unwrap().open)(&question.run);
             assert_eq!(reloaded.run().digest(), expected.digest(), "{}", question.title);
             assert!(reloaded.parts() == question.parts_in(state.run()), "{}", question.title);
         }
@@ -309,7 +309,7 @@ mod tests {
             let (_, changes) = state.command(|state| state.type_text("a = 1"));
             assert_eq!(changes.left, None);
             assert!(name(&state) == question && state.parts() == parts);
-            state.ask(&questions::of(state.entry)[1]);
+            state.ask(&questions::of(state.topic.entry().unwrap())[1]);
             state.revert(Back);
             assert_eq!((name(&state), &*state.run().annotated_text().text), (question, "a = 1"));
         }

@@ -2,8 +2,9 @@
 //! effect, so a number that is still changing comes with its final value.
 
 use super::PageState;
-use explainer::figure::readouts::{self, Reading};
-use explainer::{Entry, KeyResult, Player, Step, handout};
+use explainer::{Entry, KeyResult, Player};
+use teaching::figure::readouts::{self, Reading};
+use teaching::{Step, handout};
 
 /// A result of the author's run, without the actions that the figure never plays.
 #[derive(Clone)]
@@ -91,7 +92,7 @@ impl PageState {
             };
             return authors.iter().map(unknown).collect();
         }
-        let run = self.run();
+        let Some(run) = self.extras() else { return Vec::new() };
         let is_at_rest = self.is_at_end_of_step();
         if self.lesson.attempt.is_none() {
             return authors.iter().map(|result| result.in_authors_run(run, is_at_rest)).collect();
@@ -105,14 +106,14 @@ impl PageState {
 mod tests {
     use super::*;
     use crate::state::tests::open;
-    use explainer::figure::Figure;
+    use teaching::figure::Figure;
 
     /// The figure of a link at rest, with one readout.
     fn figure(fragment: &str, id: &str) -> (PageState, Vec<AuthorsResult>) {
         let mut state = open(fragment);
         let step = &*Box::leak(Box::new(Figure::default().step(state.run())));
         state.show_own_figure(step);
-        let authors = AuthorsResult::all(state.entry, step, &[id.into()]);
+        let authors = AuthorsResult::all(state.topic.entry().unwrap(), step, &[id.into()]);
         state.pause_at(step.until);
         state.finish_work();
         (state, authors)
@@ -120,7 +121,14 @@ mod tests {
 
     fn final_text(fragment: &str, id: &str) -> String {
         let state = open(fragment);
-        state.run().final_results().into_iter().find(|result| result.id() == id).unwrap().text
+        state
+            .extras()
+            .unwrap()
+            .final_results()
+            .into_iter()
+            .find(|result| result.id() == id)
+            .unwrap()
+            .text
     }
 
     #[test]

@@ -5,12 +5,13 @@
 //! Other results, such as a count of requests so far, describe a moment in both.
 
 use super::PageState;
-use explainer::ending::{Outlook, outlook};
-use explainer::fact::{Evidence, evidence};
-use explainer::lesson::{Condition, Variation};
-use explainer::prose::{Piece, pieces};
-use explainer::{Entry, Fact, Player, Readout, Step, Verdict, handout};
+use explainer::{Entry, Player, Readout, Verdict};
 use sim::Micros;
+use teaching::ending::{Outlook, outlook};
+use teaching::fact::{Evidence, evidence};
+use teaching::lesson::{Condition, Variation};
+use teaching::prose::{Piece, pieces};
+use teaching::{Fact, Step, handout};
 
 /// A readout or a check, by its key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -99,9 +100,9 @@ impl PageState {
             return;
         };
         let planned_end = attempt.until;
-        let entry = self.entry;
+        let Some(entry) = self.topic.entry() else { return };
         let awaited = self.lesson.awaited.get_or_insert_with(|| awaited_results(entry, step));
-        let run = &mut **self.runs.first_mut();
+        let Some(run) = self.runs.first_mut().extras_mut() else { return };
 
         // A goal may be to finish in time, so more time must never turn a miss into a success.
         let now = run.now();
@@ -136,7 +137,7 @@ impl PageState {
 
     /// The number or check that a step is about, as the run has it now. See `fact::evidence`.
     pub fn evidence(&self, step: &Step, final_readouts: &[Readout]) -> Option<Evidence> {
-        Some(match evidence(self.run(), step, final_readouts)? {
+        Some(match evidence(self.extras()?, step, final_readouts)? {
             Evidence::Readout(readout) => Evidence::Readout(self.qualified(readout)),
             Evidence::Check(check) if self.is_unfinished(StepResult::Check(check.key)) => {
                 Evidence::Check(check).pending()
@@ -151,7 +152,8 @@ impl PageState {
         let Some(Evidence::Readout(before)) = &self.lesson.evidence_before_action else {
             return false;
         };
-        matches!(evidence(self.run(), step, &[]), Some(Evidence::Readout(now)) if now == *before)
+        let now = self.extras().and_then(|run| evidence(run, step, &[]));
+        matches!(now, Some(Evidence::Readout(now)) if now == *before)
     }
 }
 

@@ -2,7 +2,7 @@
 //! single slice of work. A heavy run keeps its old world until the last slice.
 
 use explainer::player::Change;
-use explainer::{Opening, Player};
+use explainer::{PlainOpening, PlainPlayer, Player};
 use link::{Complaint, Link};
 use sim::Micros;
 
@@ -45,19 +45,19 @@ pub(super) struct Pending {
 }
 
 impl Pending {
-    fn finish(&mut self, opening: Box<dyn Opening>) -> Box<dyn Player> {
-        let (player, complaints) = opening.finish();
+    fn finish(&mut self, opening: Box<dyn PlainOpening>) -> Box<dyn PlainPlayer> {
+        let (player, complaints) = opening.finish_plain();
         self.complaints.extend(complaints);
         player
     }
 }
 
 pub struct Runs {
-    first: Box<dyn Player>,
-    second: Option<Box<dyn Player>>,
+    first: Box<dyn PlainPlayer>,
+    second: Option<Box<dyn PlainPlayer>>,
     /// The runs that will take these places when they are computed.
-    next_first: Option<Box<dyn Opening>>,
-    next_second: Option<Box<dyn Opening>>,
+    next_first: Option<Box<dyn PlainOpening>>,
+    next_second: Option<Box<dyn PlainOpening>>,
     /// Whether there is a second run, or one is on its way.
     wants_second: bool,
     /// How the second run differs from the first. Seed and actions are the same.
@@ -66,7 +66,7 @@ pub struct Runs {
 }
 
 impl Runs {
-    pub(super) fn new(first: Box<dyn Player>) -> Runs {
+    pub(super) fn new(first: Box<dyn PlainPlayer>) -> Runs {
         Runs {
             first,
             second: None,
@@ -78,31 +78,31 @@ impl Runs {
         }
     }
 
-    pub fn first(&self) -> &dyn Player {
+    pub fn first(&self) -> &dyn PlainPlayer {
         &*self.first
     }
 
-    pub fn into_first(self) -> Box<dyn Player> {
+    pub fn into_first(self) -> Box<dyn PlainPlayer> {
         self.first
     }
 
-    pub fn first_mut(&mut self) -> &mut Box<dyn Player> {
+    pub fn first_mut(&mut self) -> &mut Box<dyn PlainPlayer> {
         &mut self.first
     }
 
-    pub fn get(&self, side: Side) -> Option<&dyn Player> {
+    pub fn get(&self, side: Side) -> Option<&dyn PlainPlayer> {
         self.iter().nth(side as usize)
     }
 
-    pub(super) fn get_mut(&mut self, side: Side) -> Option<&mut Box<dyn Player>> {
+    pub(super) fn get_mut(&mut self, side: Side) -> Option<&mut Box<dyn PlainPlayer>> {
         self.iter_mut().nth(side as usize)
     }
 
-    pub fn iter(&self) -> impl Iterator<Item = &dyn Player> {
+    pub fn iter(&self) -> impl Iterator<Item = &dyn PlainPlayer> {
         std::iter::once(&self.first).chain(&self.second).map(|run| &**run)
     }
 
-    pub fn iter_mut(&mut self) -> impl Iterator<Item = &mut Box<dyn Player>> {
+    pub fn iter_mut(&mut self) -> impl Iterator<Item = &mut Box<dyn PlainPlayer>> {
         std::iter::once(&mut self.first).chain(&mut self.second)
     }
 
@@ -135,20 +135,20 @@ impl Runs {
 
     /// Copies with the user's own data. Changing them changes nothing on the page.
     pub fn copies(&self) -> Vec<Box<dyn Player>> {
-        self.iter().map(|run| run.open_beside(&run.link()).0).collect()
+        self.iter().filter_map(|run| Some(run.extras()?.open_beside(&run.link()).0)).collect()
     }
 
     /// Begins to compute the second run, at the same moment as the first.
-    pub(super) fn begin_second(&self) -> Box<dyn Opening> {
+    pub(super) fn begin_second(&self) -> Box<dyn PlainOpening> {
         let mut link: Link = self.first().link();
         for (key, value) in &self.overrides {
             link.parts.retain(|(known, _)| known != key);
             link.parts.push((key.clone(), value.clone()));
         }
-        self.first().begin_beside(&link)
+        self.first().begin_plain_beside(&link)
     }
 
-    pub(super) fn set_second(&mut self, player: Option<Box<dyn Player>>) {
+    pub(super) fn set_second(&mut self, player: Option<Box<dyn PlainPlayer>>) {
         self.wants_second = player.is_some();
         self.second = player;
         self.next_second = None;
@@ -165,7 +165,7 @@ impl Runs {
         self.wants_second
     }
 
-    pub(super) fn begin_replacing_first(&mut self, opening: Box<dyn Opening>) {
+    pub(super) fn begin_replacing_first(&mut self, opening: Box<dyn PlainOpening>) {
         self.next_first = Some(opening);
         self.pending.later_seek = None;
         self.pending.later_settings.clear();
@@ -257,7 +257,7 @@ impl Runs {
 }
 
 /// Computes a little of a run that is being opened. Returns its progress while there is more to do.
-fn step(opening: &mut Option<Box<dyn Opening>>) -> Option<f64> {
+fn step(opening: &mut Option<Box<dyn PlainOpening>>) -> Option<f64> {
     let opening = opening.as_mut()?;
     opening.step().then(|| opening.progress())
 }

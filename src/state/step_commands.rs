@@ -3,10 +3,10 @@
 //! loads steps calls `install`.
 
 use super::{Answer, NextAction, PageState, Place};
-use explainer::Step;
-use explainer::lesson::Attempt;
 use link::Link;
 use std::cell::Cell;
+use teaching::Step;
+use teaching::lesson::Attempt;
 
 thread_local! {
     /// Outside of the browser there is no download to save, so the table is there from the start.

@@ -27,7 +27,7 @@ impl PageState {
     }
 
     fn begin_story(&mut self, question: &'static Question) {
-        let run = self.run();
+        let Some(run) = self.extras() else { return };
         let actions = question.actions_in(run);
         let replayed_delay = question.delay_of_story(run).filter(|delay| {
             // The user may have done the same with other buttons. The story then goes on from that.
@@ -40,7 +40,7 @@ impl PageState {
                 (question.without_setup(&run.link().actions), question.delay_after_actions(run))
             }
         };
-        let Some(opening) = question.begin_story(self.entry, run, &earlier, delay) else { return };
+        let Some(opening) = question.begin_story(run.entry(), run, &earlier, delay) else { return };
 
         let settings = self.chosen_values();
         self.story_delay = delay;
@@ -68,10 +68,11 @@ impl PageState {
 
     /// Makes a change of settings, after which the story's roles may be other servers or places.
     pub(super) fn with_roles_recast(&mut self, change: &dyn Fn(&mut PageState)) {
-        let actions = self.question().and_then(|question| question.actions_with_roles(self.run()));
+        let actions =
+            self.question().and_then(|question| question.actions_with_roles(self.extras()?));
         change(self);
-        if let Some(actions) = actions {
-            let opening = questions::begin_recast(self.entry, self.run(), actions);
+        if let Some((actions, run)) = actions.zip(self.extras()) {
+            let opening = questions::begin_recast(run.entry(), run, actions);
             self.runs.begin_replacing_first(opening);
             self.recompute();
         }

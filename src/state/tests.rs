@@ -11,7 +11,7 @@ const FRAME_MS: f64 = 50.0;
 
 /// Opens a link as the page does, with a clock that stands still.
 pub(crate) fn open(fragment: &str) -> PageState {
-    let (mut link, _) = explainer::formats::links::read(fragment, crate::explainers::corrections);
+    let (mut link, _) = teaching::formats::links::read(fragment, crate::explainers::corrections);
     let entry = crate::explainers::find(&link.slug).unwrap();
     let environment = Environment {
         host: Host::Window,

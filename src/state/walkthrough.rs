@@ -4,8 +4,8 @@
 //! drift apart. Only the rules and the slides call this code, and a plain figure does not load it.
 
 use super::PageState;
-use explainer::Step;
-use explainer::algorithm::Walkthrough;
+use teaching::Step;
+use teaching::algorithm::Walkthrough;
 
 impl PageState {
     /// Records the events of a step, with the user's changes.
@@ -13,7 +13,7 @@ impl PageState {
         let end = self.runs.end();
         let planned_end = self.lesson.planned_end();
         let until = if planned_end == 0 { end } else { planned_end.min(end) };
-        Walkthrough::of_step(step, self.run(), until)
+        self.extras().map(|run| Walkthrough::of_step(step, run, until)).unwrap_or_default()
     }
 
     /// Pauses just after one of the walkthrough's steps.
@@ -21,7 +21,9 @@ impl PageState {
         let Some(stop) = walkthrough.stop_after(event) else { return };
         self.pause_at(stop.at);
         self.finish_work();
-        self.runs.first_mut().seek_stop(stop);
+        if let Some(run) = self.runs.first_mut().extras_mut() {
+            run.seek_stop(stop);
+        }
         self.moment_changed();
     }
 
@@ -122,17 +124,17 @@ mod tests {
         let mut state = token_bucket();
         state.act("burst(5)");
         let walkthrough = record(&mut state);
-        let whole_burst = state.run().digest();
+        let whole_burst = state.extras().unwrap().digest();
 
         let mut states = Vec::new();
         for event in walkthrough.steps(None).into_iter().rev().take(5) {
             state.show_event(&walkthrough, event);
-            states.push(state.run().digest());
+            states.push(state.extras().unwrap().digest());
         }
         states.dedup();
         assert_eq!((states.len(), states[0]), (5, whole_burst));
 
         state.seek(state.runs.now());
-        assert_eq!(state.run().digest(), whole_burst);
+        assert_eq!(state.extras().unwrap().digest(), whole_burst);
     }
 }

@@ -5,16 +5,18 @@ use super::PageState;
 use super::edits::Edit;
 use explainer::form::{Command, Reveal};
 
+const NO_FORM: &str = "this figure cannot be changed here; open it in full";
+
 impl PageState {
     pub fn has_form(&self) -> bool {
-        !self.run().form_label().is_empty()
+        self.extras().is_some_and(|run| !run.form_label().is_empty())
     }
 
     /// Carries out a command of the form. A run that was playing goes on.
     pub fn submit(&mut self, command: Command) -> Result<Reveal, String> {
         let was_playing = self.playback.is_playing;
         let outcome = self.edit(Edit::Data, None, |state| {
-            state.change_at_rest(|run| run.begin_command(&command))
+            state.change_at_rest(|run| run.extras_mut().ok_or(NO_FORM)?.begin_command(&command))
         });
         // The options of a new item can take the focus only once the item exists.
         if outcome.as_ref().is_ok_and(|effect| effect.reveal == Reveal::Options) {

@@ -8,8 +8,8 @@ use super::page::{
 use super::text::{self, Paragraph, Span};
 use crate::slides::{self, Kind, LEAST_TEXT_PX, OPTION_PX, PICTURE_AT, PROMPT_PX, Slide};
 use draw::scene::{Face, Scene};
-use explainer::algorithm::Rules;
-use explainer::prose::blocks::{Block, blocks};
+use teaching::algorithm::Rules;
+use teaching::prose::blocks::{Block, blocks};
 
 /// PowerPoint has no font size below one point.
 const LEAST_SIZE: f32 = 2.0;

@@ -17,15 +17,16 @@ pub use layout::is_readable;
 use crate::slides::{self, Film, Kind, Part, Slide};
 use animation::Visual;
 use draw::chart::{self, Chart};
-use explainer::fact::{Evidence, evidence};
-use explainer::handout::{self, Plots};
-use explainer::lesson::draft::{Draft, DraftStep};
-use explainer::lesson::{self, own};
-use explainer::prose::blocks::blocks;
-use explainer::{Check, Entry, Lesson, Player, Step, Verdict, description, prose, revision};
+use explainer::{Check, Entry, Player, Verdict, revision};
 use layout::{QuestionStrip, Reveal};
 use link::Link;
 use page::{LIVE_LINK, Layout, NUMBER, Page, Picture, QUESTION, Role, SUBTITLE, TextBox};
+use teaching::fact::{Evidence, evidence};
+use teaching::handout::{self, Plots};
+use teaching::lesson::draft::{Draft, DraftStep};
+use teaching::lesson::{self, own};
+use teaching::prose::blocks::blocks;
+use teaching::{Lesson, Step, description, prose};
 use text::{Paragraph, Span};
 
 /// A chart is drawn at this size and then enlarged, so that its labels are as large as a picture's

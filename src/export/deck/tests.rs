@@ -289,7 +289,7 @@ fn long_texts_shrink_and_stay_apart() {
 
 #[test]
 fn a_built_in_lesson_has_large_text_and_links_to_its_steps() {
-    let lesson = &(find("quorum").unwrap().lessons)()[1];
+    let lesson = &teaching::lessons_of(find("quorum").unwrap())[1];
     let pages = pages_of(lesson, Some(SITE));
     let questions = lesson.steps.iter().filter(|step| !step.prompt().is_empty()).count();
     assert_eq!(pages.len(), slides::deck(lesson).len() + questions);

@@ -1,9 +1,9 @@
 //! A lesson's text as paragraphs, and the room that they take.
 
 use draw::scene::{Face, text_width};
-use explainer::prose::blocks::{Block, LINE_BREAK};
-use explainer::prose::list::Item;
-use explainer::prose::{InlineStyle, Piece, pieces};
+use teaching::prose::blocks::{Block, LINE_BREAK};
+use teaching::prose::list::Item;
+use teaching::prose::{InlineStyle, Piece, pieces};
 
 /// These lengths are multiples of the font size. `assets/printed-slides.css` has them too.
 pub const LINE_HEIGHT: f32 = 1.2;

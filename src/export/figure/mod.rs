@@ -15,9 +15,9 @@ use super::Shown;
 use crate::state::own_figure::{self, Times};
 use crate::state::readouts::AuthorsResult;
 use draw::scene::Scene;
-use explainer::figure::Figure;
-use explainer::{Entry, Parts, Player};
+use explainer::{Parts, PlainPlayer, Player};
 use questions::{Job, Plan, Scale};
+use teaching::figure::Figure;
 
 /// The width of a post's column in pixels, which a file has unless another is chosen.
 pub const USUAL_WIDTH: u32 = 640;
@@ -53,7 +53,8 @@ pub struct Describing {
 impl Describing {
     /// `run` is at the time of its link. A link without a figure's parameters gives a plain figure.
     /// The topic's lessons must be loaded if there is a chart or a readout.
-    pub fn begin(entry: &'static Entry, run: &dyn Player) -> Describing {
+    pub fn begin(run: &dyn Player) -> Describing {
+        let entry = run.entry();
         let (figure, _) = Figure::read(&run.link());
         let step = figure.step(run);
         let plan = figure.chart.as_ref().and_then(|name| {
@@ -101,7 +102,7 @@ impl Describing {
 
 impl Description {
     /// What screen readers call the figure.
-    pub fn title(&self, run: &dyn Player) -> &str {
+    pub fn title(&self, run: &dyn PlainPlayer) -> &str {
         if self.caption.is_empty() { run.meta().title } else { &self.caption }
     }
 

@@ -6,8 +6,8 @@ use super::{Description, MARGIN};
 use crate::markup::controls::value_of;
 use draw::scene::{Layer, Scene};
 use explainer::Player;
-use explainer::figure::{Figure, label_of};
 use explainer::words::capitalised;
+use teaching::figure::{Figure, label_of};
 
 const LEAST_COLUMN_WIDTH: f32 = 150.0;
 const GAP: f32 = 12.0;

@@ -9,9 +9,10 @@ use crate::markup::question_chart::{curves, heading};
 use crate::state::tests::open;
 use draw::scene::Shape;
 use draw::sheet::Sheet;
-use explainer::figure::{readouts, suggested};
-use explainer::{View, handout};
+use explainer::View;
 use std::rc::Rc;
+use teaching::figure::{readouts, suggested};
+use teaching::handout;
 
 const CAPTION: &str = "Ours & <yours>";
 
@@ -104,7 +105,7 @@ fn every_file_has_the_parts_and_numbers_of_the_live_figure() {
         let fragment = full_figure(entry);
         let (picture, below) = live(&fragment);
         let mut run = open(&fragment).runs.copies().remove(0);
-        let describe = |run: &dyn Player| Describing::begin(entry, run).finish();
+        let describe = |run: &dyn Player| Describing::begin(run).finish();
         let figure = Rc::new(describe(&*run));
         let frames =
             shots(&[VideoSegment::of_figure(figure.times, 100)], animated::FRAMES_PER_SECOND);
@@ -159,7 +160,7 @@ fn a_file_has_no_buttons_and_no_passing_traffic() {
 fn a_figure_plays_from_its_start_to_its_moment_in_at_most_half_a_minute() {
     let times = |fragment: &str| {
         let state = open(fragment);
-        Describing::begin(state.entry, state.run()).finish().times
+        Describing::begin(state.extras().unwrap()).finish().times
     };
     let second = sim::SECOND;
     assert_eq!(

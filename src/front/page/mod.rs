@@ -194,7 +194,7 @@ fn stills(figure: &Figure) -> ([Scene; 2], String) {
         let parts = Parts::named(run.parts(), form.parts);
         run.scene(&View { parts, ..form.view() })
     });
-    let description = explainer::description::of_scene(&scenes[0], &*run);
+    let description = teaching::description::of_scene(&scenes[0], &*run);
     (scenes, description)
 }
 

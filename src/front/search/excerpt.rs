@@ -6,10 +6,10 @@ use super::ranking::Term;
 use super::results::highest;
 use super::words::stems;
 use super::{Hit, Place};
-use explainer::lesson::library::{QUESTIONS_FILE, files_in};
-use explainer::lesson::{RECAP, slug_of};
-use explainer::prose::blocks::{Block, blocks};
-use explainer::prose::{self, Piece, sentences};
+use teaching::lesson::library::{QUESTIONS_FILE, files_in};
+use teaching::lesson::{RECAP, slug_of};
+use teaching::prose::blocks::{Block, blocks};
+use teaching::prose::{self, Piece, sentences};
 
 /// The beginnings of paragraphs that are not prose.
 const MARKS: [&str; 5] = ["#", ">", "---", "Answer:", "Search terms:"];

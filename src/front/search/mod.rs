@@ -14,10 +14,10 @@ pub mod words;
 use super::records;
 use super::setting_names::{asks_for, is_compound, normalised};
 use crate::markup::address;
-use explainer::StepName;
 use parsers::known_errors::Message;
 use query::Query;
 use ranking::Ranker;
+use teaching::StepName;
 
 /// How many settings and errors a search gives at most, besides its other results.
 const MOST_SETTINGS: usize = 3;

@@ -3,7 +3,7 @@
 //! cloze deletion and writes as `{{c1::text}}`.
 
 use super::Sheet;
-use explainer::prose::{InlineStyle, Piece, pieces};
+use teaching::prose::{InlineStyle, Piece, pieces};
 
 const HEADERS: &str = "#separator:Tab\n\
                        #html:true\n\

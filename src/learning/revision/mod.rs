@@ -9,8 +9,8 @@ mod tests;
 use super::course::{Item, Section};
 use super::progress::Progress;
 use super::{LessonRef, title_of};
-use explainer::lesson::{self, Depth};
 use practice::{Exercise, remember};
+use teaching::lesson::{self, Depth};
 
 /// The part of a link that limits a course to its first sections.
 pub const SECTIONS_KEY: &str = "sections";

@@ -58,7 +58,7 @@ fn a_topic_has_the_deeper_chapters_that_were_opened() {
     let mut progress = Progress::default();
     let before = library().of_topics(&["cache", "cash", "cache"], &progress);
     assert_eq!(before.problems, ["There is no topic “cash”."]);
-    progress.visit(ours("cache", "stampede"), "", explainer::StepName(1), 0);
+    progress.visit(ours("cache", "stampede"), "", teaching::StepName(1), 0);
     assert_eq!(
         library().of_topics(&["cache"], &progress).lines().count(),
         before.lines().count() + 1

@@ -8,11 +8,12 @@ mod tests;
 
 use crate::slides::{self, Kind};
 use crate::work::merge;
-use explainer::lesson::draft::{Draft, DraftStep, LineError};
-use explainer::lesson::{StepKind, archive, own, parse, write};
-use explainer::prose::blocks::with_hard_breaks;
-use explainer::{Entry, Lesson, Step};
+use explainer::Entry;
 use std::ops::Range;
+use teaching::lesson::draft::{Draft, DraftStep, LineError};
+use teaching::lesson::{StepKind, archive, own, parse, write};
+use teaching::prose::blocks::with_hard_breaks;
+use teaching::{Lesson, Step};
 
 /// The name of the lecture's page in links.
 pub const SLUG: &str = "lecture";

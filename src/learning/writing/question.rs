@@ -4,8 +4,9 @@
 //! projector. A teacher edits one text, which replaces both. Without answers or a task, a question
 //! is *open*, and only the line `Slide` holds it.
 
-use explainer::lesson::draft::{DraftStep, Question};
-use explainer::{Entry, Step, lesson::archive};
+use explainer::Entry;
+use teaching::lesson::draft::{DraftStep, Question};
+use teaching::{Step, lesson::archive};
 
 /// What the class reads under the slide's picture.
 pub fn words(step: &DraftStep) -> &str {

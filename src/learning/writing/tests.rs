@@ -5,7 +5,7 @@ use super::*;
 use crate::explainers::{REGISTRY, find};
 use crate::learning::speaker_notes;
 use crate::slides::Slide;
-use explainer::lesson::{Lesson, StepRun, authoring};
+use teaching::lesson::{Lesson, StepRun, authoring};
 
 /// The lesson as a reader gets it from this Markdown.
 fn published(text: &str) -> Result<Lesson, LineError> {
@@ -19,12 +19,13 @@ fn kinds(text: &str) -> Vec<StepKind> {
 }
 
 /// A lecture with one of our steps, which has a question and notes.
-fn with_our_step() -> (Writing, &'static explainer::Step) {
+fn with_our_step() -> (Writing, &'static teaching::Step) {
     let entry = find("kafka").unwrap();
-    let lesson = (entry.lessons)().iter().find(|lesson| lesson.slug == "partitions").unwrap();
+    let lesson =
+        teaching::lessons_of(entry).iter().find(|lesson| lesson.slug == "partitions").unwrap();
     let mut writing = Writing::new(String::new());
     writing.learn(entry);
-    let step = lesson.step(explainer::StepName(5)).unwrap();
+    let step = lesson.step(teaching::StepName(5)).unwrap();
     writing.add_steps(vec![DraftStep::referring_to(lesson, step)]).unwrap();
     (writing, step)
 }
@@ -139,7 +140,8 @@ fn slides_move_and_the_first_title_slide_names_the_lecture() {
 #[test]
 fn eighty_slides_fit_even_as_copies_and_more_change_nothing() {
     let entry = find("kafka").unwrap();
-    let ours = (entry.lessons)().iter().flat_map(|lesson| authoring::draft_of(lesson).steps);
+    let ours =
+        teaching::lessons_of(entry).iter().flat_map(|lesson| authoring::draft_of(lesson).steps);
     let copies: Vec<_> = ours.map(|step| step.resolved(&[entry]).unwrap()).collect();
     let mut writing = Writing::new(String::new());
     writing.add_steps(copies.iter().cycle().take(79).cloned().collect()).unwrap();
@@ -163,7 +165,7 @@ fn the_ready_lecture_has_our_own_steps_on_the_six() {
     assert!(lesson.steps.iter().all(|step| byline_of_slide(&lesson, Some(step)).is_none()));
     // In a changed copy, the slides without a run are the teacher's own.
     let changed = published(&READY_LECTURE.replace("Count the", "Skip the")).unwrap();
-    let is_marked = |step: &explainer::Step| byline_of_slide(&changed, Some(step)).is_some();
+    let is_marked = |step: &teaching::Step| byline_of_slide(&changed, Some(step)).is_some();
     assert!(changed.steps.iter().all(|step| is_marked(step) != step.has_run()));
     for step in &runs {
         assert_eq!(
@@ -188,7 +190,8 @@ fn the_ready_lecture_has_our_own_steps_on_the_six() {
 /// A lecture with a built-in step whose question has a second wording for the projector.
 fn with_two_wordings() -> Writing {
     let entry = find("quorum").unwrap();
-    let steps = (entry.lessons)().iter().flat_map(|lesson| authoring::draft_of(lesson).steps);
+    let steps =
+        teaching::lessons_of(entry).iter().flat_map(|lesson| authoring::draft_of(lesson).steps);
     let step = steps.filter(|step| step.title == "QUORUM with one replica down").take(1);
     let mut writing = Writing::new(String::new());
     writing.learn(entry);

@@ -10,9 +10,10 @@
 //! `promote(2)`. Several are joined by `and`.
 
 use super::goal;
-use explainer::lesson::control::setting_in;
-use explainer::lesson::{Attempt, Condition, Input, Stops};
-use explainer::{Entry, Player, SettingSpec, Step};
+use explainer::{Entry, Player, SettingSpec};
+use teaching::Step;
+use teaching::lesson::control::setting_in;
+use teaching::lesson::{Attempt, Condition, Input, Stops};
 
 const MARKER: &str = "`try:";
 

@@ -13,10 +13,11 @@ mod tests;
 
 use super::PageState;
 use advice::Trial;
-use explainer::lesson::Condition;
-use explainer::prose::{plain, with_unit};
-use explainer::{Fact, Player, Readout, Step};
+use explainer::{Player, Readout};
 use std::cmp::Ordering::{self, Equal, Greater, Less};
+use teaching::lesson::Condition;
+use teaching::prose::{plain, with_unit};
+use teaching::{Fact, Step};
 
 impl PageState {
     /// “Not yet”, with the reason why the reader's run misses the goal of the step's task. This may
@@ -24,7 +25,7 @@ impl PageState {
     pub fn feedback_on_miss(&self) -> String {
         let reason = self.lesson.shown_step().and_then(|step| {
             let attempt = self.lesson.attempt.as_ref()?;
-            explain(&Trial { entry: self.entry, step, attempt, run: self.run() })
+            explain(&Trial { entry: self.topic.entry()?, step, attempt, run: self.extras()? })
         });
         reason.map_or("Not yet.".into(), |reason| format!("Not yet: {reason}"))
     }

@@ -4,8 +4,8 @@ use super::advice::{self, Trial};
 use super::*;
 use crate::state::tests::open;
 use explainer::Entry;
-use explainer::lesson::{Attempt, Input};
 use sim::random::{self, Stream};
+use teaching::lesson::{Attempt, Input};
 
 /// A sentence that begins like this, or contains one of `ADVISING_PHRASES`, tells the reader what
 /// to do.
@@ -17,7 +17,7 @@ const ADVISING_PHRASES: [&str; 4] = ["You need", "would do", "does it, too", "ro
 
 fn tasks() -> impl Iterator<Item = (String, &'static Entry, &'static Step)> {
     crate::explainers::REGISTRY.iter().flat_map(|entry| {
-        (entry.lessons)().iter().flat_map(move |lesson| {
+        teaching::lessons_of(entry).iter().flat_map(move |lesson| {
             let steps = lesson.steps.iter().filter(|step| step.task.is_some());
             steps.map(move |step| {
                 (format!("#/{}/{}.{}", entry.meta.slug, lesson.slug, step.name), entry, step)

@@ -8,12 +8,12 @@
 
 use super::{Leaf, PageState, Place, SPEEDS};
 use crate::slides::{self, Part, Slide, Timing};
-use explainer::algorithm::{Cursor, Walkthrough};
-use explainer::lesson::Attempt;
-use explainer::{Lesson, Step, StepName};
 use sim::Micros;
 use std::ops::RangeInclusive;
 use std::sync::Arc;
+use teaching::algorithm::{Cursor, Walkthrough};
+use teaching::lesson::Attempt;
+use teaching::{Lesson, Step, StepName};
 
 /// How many of a topic's general actions a “what if” offers.
 pub const MOST_WHAT_IF_ACTIONS: usize = 8;
@@ -346,7 +346,9 @@ impl Slideshow {
             Part::Recap(_) => Leaf::Recap,
         });
         self.own_attempt = match position.step() {
-            Some(step) if position.beat == Beat::Solved => step.solution(state.entry),
+            Some(step) if position.beat == Beat::Solved => {
+                state.topic.entry().and_then(|entry| step.solution(entry))
+            }
             _ => None,
         };
         if let Some(solution) = &self.own_attempt {
@@ -398,7 +400,7 @@ impl Slideshow {
 }
 
 fn timing(state: &PageState) -> Option<Timing> {
-    Some(Timing::of(state.run(), state.lesson.step()?.start(), state.lesson.step_end()))
+    Some(Timing::of(state.extras()?, state.lesson.step()?.start(), state.lesson.step_end()))
 }
 
 fn play(state: &mut PageState) {

@@ -21,14 +21,6 @@ pub fn on_panic() {
     }));
 }
 
-/// Writes each query to a topic's extras that have not been loaded into the console, as an error.
-pub fn on_early_query() {
-    explainer::extras::on_early_query(|topic| {
-        let message = format!("The extras of {topic} were queried before they were loaded");
-        web_sys::console::error_1(&message.into());
-    });
-}
-
 /// Defines `window.movingParts` with `digest(fragment)`, `pictures(slug)` and `bench(part)`, which
 /// return promises, and `panic()`.
 pub fn publish() {
@@ -97,7 +89,7 @@ async fn bench(group: usize) -> Option<String> {
 #[wasm_split(data, fallible)]
 fn snapshots_module() -> Result<fn(&Entry) -> String, SplitLoaderError> {
     Ok(|entry| {
-        explainer::snapshots::all(entry).iter().map(|snapshot| snapshot.heading() + "\n").collect()
+        teaching::snapshots::all(entry).iter().map(|snapshot| snapshot.heading() + "\n").collect()
     })
 }
 

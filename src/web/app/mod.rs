@@ -33,8 +33,6 @@ use crate::learning::{course, writing};
 use crate::markup::address::{self, CHECKED, FRONT};
 use crate::web::state::{Host, OpenedLink, PageContext, open_link};
 use crate::work;
-use explainer::formats;
-use explainer::lesson::own;
 use leptos::ev;
 use leptos::prelude::*;
 use link::frame::Kind;
@@ -44,11 +42,12 @@ use opening::OpeningScreen;
 use practice::url::{EXAM, HOMEWORK, PRACTICE, REVISE};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
+use teaching::formats;
+use teaching::lesson::own;
 
 /// The same program runs in the page and in its web worker.
 #[wasm_bindgen::prelude::wasm_bindgen(start)]
 pub fn start() {
-    hooks::on_early_query();
     let is_worker = worker::serve();
     if is_worker {
         return;
@@ -232,15 +231,15 @@ async fn load(
     };
 
     let card = topics::find(&link.slug).ok_or(())?;
-    let entry = modules::load_all(card, &link).await.ok_or(())?;
+    let topic = modules::load_all(card, &link).await.ok_or(())?;
     let asked = match frame::kind() {
         Kind::Page | Kind::Present => {
             let take_question = modules::question_module().await.map_err(drop)?;
-            take_question(entry, &mut link, &mut bad)
+            take_question(topic.entry().ok_or(())?, &mut link, &mut bad)
         }
         Kind::Embed | Kind::Speaker | Kind::Handout => None,
     };
-    let opened = open_link(entry, own, &link, bad, percent).await.ok_or(())?;
+    let opened = open_link(topic, own, &link, bad, percent).await.ok_or(())?;
     Ok(Loaded::Runs(Box::new(OpenedLink { asked, ..opened })))
 }
 

@@ -5,18 +5,19 @@
 //! asynchronous, and fetches its module the first time.
 
 use super::topic_page::TopicPage;
-use crate::state::{Asked, take_question};
+use crate::state::{Asked, Topic, take_question};
 use crate::web::dom::frame;
 use crate::web::loading::topics::{Card, figure_needs_extras};
 use crate::web::loading::{Lazy, LoadingPart};
 use crate::web::screens::classroom;
 use crate::web::screens::embed::{self, optional::Part};
 use crate::web::state::{Host, environment};
-use explainer::{Entry, lesson::archive};
+use explainer::Entry;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use link::frame::Kind;
 use link::{Complaint, Link};
+use teaching::lesson::archive;
 use wasm_split_helpers::{SplitLoaderError, wasm_split};
 
 /// Builds a screen.
@@ -77,7 +78,7 @@ fn needs_archive(entry: &Entry, link: &Link) -> bool {
 
 /// Loads the topic and every module that the link's first view needs. `None` if the topic cannot be
 /// loaded. Other failures are ignored here, because `<Lazy>` offers a retry later.
-pub async fn load_all(card: &Card, link: &Link) -> Option<&'static Entry> {
+pub async fn load_all(card: &Card, link: &Link) -> Option<Topic> {
     let is_own_figure = link::figure::is_in(link);
     let parts =
         if frame::embedded() && !is_own_figure { Part::needed_by(link) } else { Vec::new() };
@@ -87,20 +88,20 @@ pub async fn load_all(card: &Card, link: &Link) -> Option<&'static Entry> {
     for &part in &parts {
         spawn_local(async move { drop(part.load().await) });
     }
-    let entry = if needs_extras {
-        card.load_with_lessons().await?
+    let topic = if needs_extras {
+        let entry = card.load_with_lessons().await?;
+        if needs_archive(entry, link) {
+            card.load_archive().await?;
+        }
+        Topic::WithExtras(entry)
     } else {
-        card.load_without_extras(std::slice::from_ref(link)).await.ok()?
+        Topic::Plain(card.load_without_extras(std::slice::from_ref(link)).await.ok()?)
     };
-
-    if needs_archive(entry, link) {
-        card.load_archive().await?;
-    }
 
     // Wait for the downloads that were started above.
     drop(load_screen(is_own_figure).await);
     for part in parts {
         drop(part.load().await);
     }
-    Some(entry)
+    Some(topic)
 }

@@ -6,13 +6,13 @@ use crate::web::loading::LoadingPart;
 use crate::web::loading::own_lesson::{self, Failure};
 use crate::web::state::OwnLesson;
 use crate::web::tools::authoring::{self, Task};
-use explainer::Lesson;
-use explainer::lesson::draft::LineError;
-use explainer::lesson::own;
 use explainer::revision::names_run;
 use explainer::words::capitalised;
 use leptos::prelude::*;
 use link::Link;
+use teaching::Lesson;
+use teaching::lesson::draft::LineError;
+use teaching::lesson::own;
 use wasm_split_helpers::{SplitLoaderError, wasm_split};
 
 pub enum Loaded {

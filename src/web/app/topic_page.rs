@@ -24,15 +24,15 @@ use crate::web::widgets::notes::{EarlierModel, Notes};
 use crate::web::widgets::open_work::SavedWork;
 use crate::web::widgets::step::LessonScreen;
 use crate::web::widgets::top_bar::{all_topics, bind_topic_bar, listed};
-use explainer::Lesson;
 use leptos::ev;
 use leptos::prelude::*;
 use link::frame::Kind;
+use teaching::Lesson;
 
 #[component]
 pub fn TopicPage() -> impl IntoView {
     let page = use_page();
-    let title = page.memo(|state| state.entry.meta.title);
+    let title = page.memo(|state| state.topic.meta().title);
     effect(move || browser::set_title(&format!("{} · Moving Parts", title.get())));
     progress::record_progress(page);
     keys::listen(page, crate::web::state::way_back::go_on);
@@ -164,7 +164,7 @@ fn ExploreTools() -> impl IntoView {
     let page = use_page();
     // A comparison that a link has opened can always be closed.
     let can_compare = page.with_untracked(PageState::has_settings) || page.is_comparing();
-    let takes_data = page.with_untracked(|state| state.run().takes_data());
+    let takes_data = page.extras().with_untracked(|run| run.takes_data()) == Some(true);
     let compare_button = || {
         let is_pressed = move || page.is_comparing().to_string();
         let toggle = move |_| page.update(PageState::toggle_compare);

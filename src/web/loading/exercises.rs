@@ -3,9 +3,9 @@
 
 use super::{Missing, load_style};
 use crate::web::dom::browser;
-use explainer::lesson::library::is_bundle;
 use practice::Exercise;
 use std::sync::OnceLock;
+use teaching::lesson::library::is_bundle;
 
 /// Loads the built-in exercises and their style sheet, the first time that it is called.
 pub async fn load_exercises() -> Result<&'static [Exercise], Missing> {

@@ -14,9 +14,9 @@ pub use lazy::Lazy;
 pub use style::load_style;
 
 use crate::web::dom::browser;
-use explainer::lesson::glossary::{self, Term};
 use std::pin::Pin;
 use std::sync::OnceLock;
+use teaching::lesson::glossary::{self, Term};
 use wasm_split_helpers::SplitLoaderError;
 
 /// A future for something that is being downloaded.

@@ -3,12 +3,13 @@
 use super::{load_glossary, topics};
 use crate::learning::writing;
 use crate::state::OwnLesson;
-use explainer::lesson::draft::{Draft, DraftStep, Guesses, LineError};
-use explainer::lesson::{self, StepKind, StepRun, own};
-use explainer::{Entry, Lesson, Step};
+use explainer::Entry;
 use leptos::task::spawn_local;
 use link::Complaint;
 use std::cell::RefCell;
+use teaching::lesson::draft::{Draft, DraftStep, Guesses, LineError};
+use teaching::lesson::{self, StepKind, StepRun, own};
+use teaching::{Lesson, Step};
 
 pub enum Failure {
     Mistake(LineError),
@@ -40,7 +41,6 @@ pub async fn load(text: &str, topic: &str) -> Result<OwnLesson, Failure> {
         spawn_local(async move { drop(card.load_whole().await) });
     }
     let mut entries = Vec::new();
-    let mut guesses = Vec::new();
     for card in cards {
         let entry = card.load_with_lessons().await.ok_or(Failure::Missing)?;
         let mut steps = draft.steps.iter().filter(|step| step.topic == card.slug);
@@ -48,14 +48,11 @@ pub async fn load(text: &str, topic: &str) -> Result<OwnLesson, Failure> {
             card.load_archive().await.ok_or(Failure::Missing)?;
         }
         entries.push(entry);
-        guesses.push((card.slug, card.guess().await));
     }
     let draft = writing::resolve(draft, &entries);
-    let guess_of = |slug: &str| {
-        let (_, guess) = guesses.iter().find(|(topic, _)| *topic == slug)?;
-        *guess
-    };
-    Ok(OwnLesson { lesson: intern(draft, &text, &guess_of), entries, faults: mistakes_in_step })
+    let guess_of = |slug: &str| (entries.iter().find(|entry| entry.meta.slug == slug)?.guess)();
+    let lesson = intern(draft, &text, &guess_of);
+    Ok(OwnLesson { lesson, entries, faults: mistakes_in_step })
 }
 
 /// Turns a draft into a `'static` lesson. That leaks its memory, so the lesson is reused when the

@@ -5,12 +5,12 @@
 
 use super::LoadingPart;
 use crate::web::dom::browser;
-use explainer::lesson::{FileError, archive, library};
 use explainer::listing::Category;
 use explainer::map::Component;
-use explainer::{Entry, Explainer, Guess, link_parsers};
+use explainer::{Entry, Explainer, PlainEntry, link_parsers};
 use link::Link;
 use link::frame::Show;
+use teaching::lesson::{FileError, archive, library};
 use wasm_split_helpers::{SplitLoaderError, wasm_split};
 
 /// What the page knows of an explainer before the explainer is loaded.
@@ -25,7 +25,7 @@ pub struct Card {
     /// How many corrections its model has had: see `explainer::revision`.
     pub corrections: usize,
     /// Loads the explainer without its extras.
-    load: fn() -> LoadingPart<&'static Entry>,
+    load: fn() -> LoadingPart<&'static PlainEntry>,
     load_extras: fn() -> LoadingPart<Extras>,
 }
 
@@ -34,7 +34,7 @@ impl Card {
     pub async fn load_without_extras(
         &self,
         links: &[Link],
-    ) -> Result<&'static Entry, SplitLoaderError> {
+    ) -> Result<&'static PlainEntry, SplitLoaderError> {
         let entry = (self.load)().await?;
         if links.iter().any(|link| link_parsers::are_needed(entry.schema, link)) {
             link_parsers_module().await?;
@@ -44,24 +44,16 @@ impl Card {
 
     /// Loads the explainer, including its extras (readouts, charts and help texts).
     pub async fn load_whole(&self) -> Result<&'static Entry, SplitLoaderError> {
-        // `load_extras` also fetches the explainer's core files, so both download together.
-        (self.load_extras)().await?;
-        (self.load)().await
-    }
-
-    /// The explainer's own way of reading typed answers, if it has one.
-    pub async fn guess(&self) -> Option<&'static Guess> {
-        (self.load_extras)().await.ok()?.guess
+        Ok((self.load_extras)().await?.entry)
     }
 
     /// Loads the explainer with its extras and its lessons. `None` if a file is missing.
     pub async fn load_with_lessons(&self) -> Option<&'static Entry> {
         let request = browser::text_of(&lessons_file(self.slug));
-        let Extras { add_lessons, .. } = (self.load_extras)().await.ok()?;
-        let entry = (self.load)().await.ok()?;
-        if (entry.lessons)().is_empty() {
+        let Extras { entry, add_lessons, .. } = (self.load_extras)().await.ok()?;
+        if teaching::lessons_of(entry).is_empty() {
             let bundle = request.await.filter(|text| library::is_bundle(text))?;
-            for mistake in add_lessons(bundle.leak()) {
+            for mistake in add_lessons(entry, bundle.leak()) {
                 web_sys::console::error_1(&mistake.to_string().into());
             }
         }
@@ -107,12 +99,21 @@ fn link_parsers_module() -> Result<(), SplitLoaderError> {
     Ok(())
 }
 
+/// What a topic's second module has.
 struct Extras {
+    entry: &'static Entry,
     /// Reads the explainer's lessons from their file, and returns their mistakes.
-    add_lessons: fn(&'static str) -> Vec<FileError>,
+    add_lessons: fn(&Entry, &'static str) -> Vec<FileError>,
     /// The same for its archive.
     add_archive: fn(&str, &'static str) -> Vec<FileError>,
-    guess: Option<&'static Guess>,
+}
+
+impl Extras {
+    fn of(entry: &'static Entry) -> Extras {
+        link_parsers::install();
+        crate::state::step_commands::install();
+        Extras { entry, add_lessons: library::add, add_archive: archive::add }
+    }
 }
 
 /// Defines `CARDS`, and for each topic the two functions at which the build splits off its modules.
@@ -121,21 +122,15 @@ macro_rules! cards {
     ($($topic:ident + $extras:ident,)*) => {
         $(mod $topic {
             use super::*;
-            use ::$topic::Registered;
 
             #[wasm_split($topic, fallible)]
-            pub fn entry() -> Result<&'static Entry, SplitLoaderError> {
-                Ok(&::$topic::ENTRY)
+            pub fn entry() -> Result<&'static PlainEntry, SplitLoaderError> {
+                Ok(&::$topic::PLAIN_ENTRY)
             }
 
             #[wasm_split($extras, fallible)]
             pub(super) fn extras() -> Result<Extras, SplitLoaderError> {
-                explainer::extras::add::<Registered>();
-                crate::state::step_commands::install();
-                let add_lessons = |bundle| {
-                    library::add(const { Registered::META.slug }, bundle, Registered::GUESS)
-                };
-                Ok(Extras { add_lessons, add_archive: archive::add, guess: Registered::GUESS })
+                Ok(Extras::of(&::$topic::ENTRY))
             }
         })*
 
@@ -175,7 +170,7 @@ pub fn figure_needs_panels(show: Show, link: &Link) -> bool {
 /// Whether an embedded figure needs its explainer's extras and lessons.
 pub fn figure_needs_extras(show: Show, link: &Link) -> bool {
     if link::figure::is_in(link) {
-        return explainer::figure::needs_extras(link);
+        return teaching::figure::needs_extras(link);
     }
     figure_needs_panels(show, link)
         || link.lesson.is_some()

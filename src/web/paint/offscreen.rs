@@ -155,7 +155,7 @@ impl Run {
 
 /// The runs and canvases that this worker paints now.
 struct PaintedRun {
-    runs: Vec<Box<dyn explainer::Player>>,
+    runs: Vec<Box<dyn explainer::PlainPlayer>>,
     panes: [Panes; 2],
     clock: Clock,
     look: Look,
@@ -210,7 +210,7 @@ pub fn begin(message: &JsValue, report: impl Fn(WorkerEvent) + 'static) {
         if REQUESTS.get() != request {
             return;
         }
-        let runs: Vec<_> = links.iter().map(|link| (entry.open)(link).0).collect();
+        let runs: Vec<_> = links.iter().map(|link| (entry.begin)(link).finish_plain().0).collect();
         let panes = panes_for(run.sizes, canvases);
         let focus = runs.first().and_then(|first| first.parse_subject(&run.focus));
         let report = Rc::new(report);

@@ -8,7 +8,7 @@ use super::painter::Painter;
 use draw::change;
 use draw::scene::{Layer, Scene, Subject};
 use draw::theme::Theme;
-use explainer::{Camera, Drag, Gutters, Parts, Player, View};
+use explainer::{Camera, Drag, Gutters, Parts, PlainPlayer, View};
 use sim::Micros;
 use std::rc::Rc;
 
@@ -172,7 +172,7 @@ impl Pane {
 /// Paints the pictures that are due. With `all`, it also paints diagrams that are not due yet.
 /// `focus` is the highlighted element of the pictures, and `time` a `browser::now_ms` timestamp.
 pub fn paint(
-    runs: Vec<&mut Box<dyn Player>>,
+    runs: Vec<&mut Box<dyn PlainPlayer>>,
     panes: &mut [Panes],
     look: &Look,
     focus: Option<Subject>,
@@ -223,7 +223,7 @@ pub fn paint(
 
 /// When the next frame is due, at `rate` virtual microseconds per millisecond. With `skip_frames`,
 /// only every other frame is painted.
-pub fn next(runs: &[&dyn Player], panes: &[Panes], rate: f64, skip_frames: bool) -> NextFrame {
+pub fn next(runs: &[&dyn PlainPlayer], panes: &[Panes], rate: f64, skip_frames: bool) -> NextFrame {
     // The pictures count as still only if nothing moves for twice the time until the next update,
     // so that no movement is missed.
     let look_ahead = (f64::from(IDLE_MS) * 2.0 * rate) as Micros;

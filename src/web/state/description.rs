@@ -5,10 +5,10 @@
 
 use super::pictures::{PaneHandle, Pictures};
 use draw::scene::{Hit, Scene};
-use explainer::description::{is_proper_name, proper_names};
 use explainer::overlay::note_of;
-use explainer::snapshots::Screen;
-use explainer::{Player, View};
+use explainer::{PlainPlayer, View};
+use teaching::description::{is_proper_name, proper_names};
+use teaching::snapshots::Screen;
 
 /// The most elements that a description lists, and the most that are searched for names.
 const MOST_LISTED: usize = 24;
@@ -82,7 +82,7 @@ fn distinct_labelled_hits(scene: &Scene) -> Vec<&Hit> {
     distinct
 }
 
-fn tooltip(run: &dyn Player, hit: &Hit) -> String {
+fn tooltip(run: &dyn PlainPlayer, hit: &Hit) -> String {
     if let Some(subject) = hit.subject
         && let Some(name) = run.subject_name(subject)
         && let Some(state) = run.subject_state(subject)

@@ -24,7 +24,7 @@ pub fn remember(state: &PageState) {
     if !is_explore_screen {
         return;
     }
-    let key = storage_key(state.entry.meta.slug);
+    let key = storage_key(state.topic.meta().slug);
     let mut link = state.address();
     // For a prepared question that the reader has not touched, only its name is kept, so that it
     // plays from the start again.

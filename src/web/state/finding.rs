@@ -20,8 +20,9 @@ pub fn find_settings(state: &PageState, query: &str) -> Vec<FoundSetting> {
     if typed.is_empty() {
         return Vec::new();
     }
-    let schema = state.run().schema();
-    let names = state.run().real_names();
+    let Some(run) = state.extras() else { return Vec::new() };
+    let schema = run.schema();
+    let names = run.real_names();
     let is_whole = |name: &str| normalised(name) == typed;
     let is_part = |name: &str| normalised(name).contains(&typed) || asks_for(query, name);
 

@@ -5,7 +5,7 @@ use crate::state::OpenedLink;
 use crate::web::dom::signal::State;
 use draw::scene::Subject;
 use explainer::Camera;
-use explainer::snapshots::Screen;
+use teaching::snapshots::Screen;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Dialog {
@@ -66,7 +66,7 @@ impl Layout {
 /// collapsed or a prepared question is open. Everything else opens on its settings.
 fn first_tab(opened: &OpenedLink) -> Tab {
     let run = opened.runs.first();
-    if !run.form_label().is_empty() {
+    if run.extras().is_some_and(|run| !run.form_label().is_empty()) {
         Tab::Workbench
     } else if run.text_label().is_empty() || run.is_text_collapsed() || opened.asked.is_some() {
         Tab::Settings

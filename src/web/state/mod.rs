@@ -18,6 +18,7 @@ mod pictures;
 pub mod progress;
 pub mod received;
 pub mod reload;
+mod run;
 mod status;
 mod studies;
 pub mod way_back;

@@ -2,10 +2,10 @@
 //! yields to the browser and reports its progress.
 
 use super::{Host, OpenedLink, OwnLesson, Place};
-use crate::state::Environment;
+use crate::state::{Environment, Topic};
 use crate::web::dom::signal::State;
 use crate::web::dom::{browser, frame};
-use explainer::{Entry, Opened, Opening};
+use explainer::{Entry, PlainOpened, PlainOpening};
 use gloo_timers::future::TimeoutFuture;
 use link::{Complaint, Link};
 
@@ -28,7 +28,7 @@ pub fn environment(host: Host) -> Environment {
 /// `percent` is set once the work takes long. Returns `None` if the user leaves the page before it
 /// is done.
 pub async fn open_link(
-    entry: &'static Entry,
+    topic: Topic,
     own: Option<OwnLesson>,
     link: &Link,
     complaints: Vec<Complaint>,
@@ -37,7 +37,7 @@ pub async fn open_link(
     let runs = if link.versus.is_some() { 2.0 } else { 1.0 };
     let mut work = Work { percent, runs, runs_done: 0.0, next_turn: browser::now_ms() + QUIET_MS };
     let compute = async |opening| work.finish(opening).await;
-    crate::state::open_link(entry, own, link, complaints, &environment(Host::Window), compute).await
+    crate::state::open_link(topic, own, link, complaints, &environment(Host::Window), compute).await
 }
 
 /// Opens a step of a built-in lesson. `run` is the step's run, with the user's changes if there are
@@ -65,7 +65,7 @@ struct Work {
 
 impl Work {
     /// Computes one run to its end. `None` if the page is closed meanwhile.
-    async fn finish(&mut self, mut opening: Box<dyn Opening>) -> Option<Opened> {
+    async fn finish(&mut self, mut opening: Box<dyn PlainOpening>) -> Option<PlainOpened> {
         while opening.step() {
             // A hidden tab has nobody waiting, and its timers fire only once a second.
             if browser::now_ms() < self.next_turn || browser::is_hidden() {
@@ -79,6 +79,6 @@ impl Work {
             self.next_turn = browser::now_ms() + SLICE_MS;
         }
         self.runs_done += 1.0;
-        Some(opening.finish())
+        Some(opening.finish_plain())
     }
 }

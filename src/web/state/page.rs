@@ -6,7 +6,7 @@ use super::pictures::Painting;
 use super::status::Status;
 use super::studies::StudyList;
 use super::{Host, OpenedLink, PageState, Side, opening, reload};
-use explainer::{Entry, Player};
+use explainer::{Entry, Meta};
 use leptos::prelude::*;
 use link::Link;
 use std::cell::RefCell;
@@ -134,9 +134,14 @@ impl PageContext {
         }
     }
 
-    /// The page's topic. `None` once the page is gone.
+    /// `None` once the page is gone.
+    pub fn meta(&self) -> Option<&'static Meta> {
+        self.with_untracked(|state| Some(state.topic.meta()))
+    }
+
+    /// The page's topic with its extras. `None` also in a plain figure.
     pub fn entry(&self) -> Option<&'static Entry> {
-        self.with_untracked(|state| Some(state.entry))
+        self.with_untracked(|state| state.topic.entry())
     }
 
     pub fn link(&self) -> Link {
@@ -146,15 +151,6 @@ impl PageContext {
     /// The sides that have a run.
     pub fn sides(&self) -> impl Iterator<Item = Side> + use<> {
         Side::BOTH.into_iter().take(if self.is_comparing() { 2 } else { 1 })
-    }
-
-    /// The only run, or the first of two that are compared.
-    pub fn run(self) -> Run {
-        self.run_on(Side::First)
-    }
-
-    pub fn run_on(self, side: Side) -> Run {
-        Run { page: self, side }
     }
 
     pub fn open_dialog(&self, dialog: Dialog) {
@@ -197,28 +193,4 @@ fn report_nested_access() {
     web_sys::console::error_1(
         &"within `with` or `update`, use their argument instead of the page".into(),
     );
-}
-
-/// One run of a page. Its methods return `None` for a second run that does not exist.
-#[derive(Clone, Copy)]
-pub struct Run {
-    page: PageContext,
-    side: Side,
-}
-
-impl Run {
-    pub fn with<T>(&self, read: impl FnOnce(&dyn Player) -> T) -> Option<T> {
-        self.page.with(|state| state.runs.get(self.side).map(read))
-    }
-
-    pub fn with_untracked<T>(&self, read: impl FnOnce(&dyn Player) -> T) -> Option<T> {
-        self.page.with_untracked(|state| state.runs.get(self.side).map(read))
-    }
-
-    /// Like `with`, for a calculator's text and the results of its lines. The caller reruns right
-    /// after each keystroke, while the rest of the page follows with a delay.
-    pub fn with_editor<T>(&self, read: impl FnOnce(&dyn Player) -> T) -> Option<T> {
-        self.page.store()?.status.text.track();
-        self.with_untracked(read)
-    }
 }

@@ -14,7 +14,7 @@ use crate::web::dom::{browser, site};
 use crate::web::paint::painter::Painter;
 use crate::web::paint::panes::{self, Look, Pane, Panes};
 use draw::scene::{Hit, Scene, Subject};
-use explainer::{Camera, Drag, Gesture, Player, View};
+use explainer::{Camera, Drag, Gesture, PlainPlayer, View};
 use leptos::prelude::{Notify, Track};
 
 /// Once frames take longer than this, every other frame is skipped. At 60 frames a second, 0.8 ms
@@ -202,7 +202,10 @@ impl Pictures {
     pub fn draw_runs<T>(&self, draw: impl FnOnce(&mut [NamedRun]) -> T) -> Option<T> {
         self.page.borrow_mut(|state, _| {
             let titles = state.run_titles();
-            draw(&mut NamedRun::all(&titles, state.runs.iter_mut()))
+            draw(&mut NamedRun::all(
+                &titles,
+                state.runs.iter_mut().filter_map(|run| run.extras_mut()),
+            ))
         })
     }
 
@@ -239,7 +242,7 @@ impl PaneHandle {
         })
     }
 
-    fn read<T>(&self, read: impl FnOnce(&dyn Player, &Pane, &Look) -> T) -> Option<T> {
+    fn read<T>(&self, read: impl FnOnce(&dyn PlainPlayer, &Pane, &Look) -> T) -> Option<T> {
         self.page.borrow(|state, devices| {
             let Painting { panes, look, .. } = &devices.painting;
             let run = state.runs.get(self.side)?;
@@ -287,13 +290,13 @@ impl PaneHandle {
     }
 
     /// Reads the picture as it was last painted, and subscribes like `PageContext::with`.
-    pub fn with_scene<T>(&self, read: impl FnOnce(&dyn Player, &Scene) -> T) -> Option<T> {
+    pub fn with_scene<T>(&self, read: impl FnOnce(&dyn PlainPlayer, &Scene) -> T) -> Option<T> {
         self.page.store()?.status.any.track();
         self.read(|run, pane, _| read(run, &pane.scene))
     }
 
     /// Asks the run about this picture, as it is laid out now.
-    pub fn with_view<T>(&self, ask: impl FnOnce(&dyn Player, &View) -> T) -> Option<T> {
+    pub fn with_view<T>(&self, ask: impl FnOnce(&dyn PlainPlayer, &View) -> T) -> Option<T> {
         self.read(|run, pane, &Look { text, parts, camera, .. }| {
             let follow = run.followed();
             let view = View { text, parts, camera, follow, ..View::sized(pane.width, pane.height) };

@@ -7,11 +7,11 @@ use crate::web::dom::owned::effect;
 use crate::web::state::work::{ask_to_persist, change_work, now_ms, with_work_untracked};
 use crate::web::state::{Answer, PageContext, Phase, Place};
 use crate::work::Id;
-use explainer::fact::is_close;
-use explainer::{Lesson, Predict, StepName};
 use leptos::prelude::untrack;
 use link::frame::Kind;
 use std::cell::Cell;
+use teaching::fact::is_close;
+use teaching::{Lesson, Predict, StepName};
 
 /// A guess of an order of magnitude counts as missed if it is off by more than this factor.
 const FAR_OFF: f64 = 3.0;

@@ -6,11 +6,11 @@ use super::{Answer, Leaf, PageContext, PageState, Phase, Place, Side};
 use crate::web::dom::owned::unsubscribe_on_cleanup;
 use draw::scene::Subject;
 use explainer::Parts;
-use explainer::lesson::Attempt;
 use leptos::prelude::*;
 use link::Complaint;
 use sim::Micros;
 use std::cell::{Cell, RefCell};
+use teaching::lesson::Attempt;
 
 /// Like a memo, but without a copy of Leptos' code for each type, which every figure would
 /// download.
@@ -67,7 +67,7 @@ macro_rules! values {
 values! {
     state;
     /// The topic's slug.
-    topic: &'static str = state.entry.meta.slug,
+    topic: &'static str = state.topic.meta().slug,
     /// The simulated microseconds that pass in one real second at the usual speed.
     pace: Micros = state.pace(),
     is_playing: bool = state.playback.is_playing(),

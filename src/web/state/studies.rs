@@ -76,12 +76,12 @@ impl Studies {
     fn begin(self) {
         self.page.borrow_mut(|state, devices| {
             let list = &mut devices.studies;
-            if list.topic != state.entry.meta.slug {
-                *list = StudyList { topic: state.entry.meta.slug, ..StudyList::default() };
+            if list.topic != state.topic.meta().slug {
+                *list = StudyList { topic: state.topic.meta().slug, ..StudyList::default() };
             }
             // A study with the same key has the same input, so its results so far are still valid.
             let mut old = std::mem::take(&mut list.studies);
-            for study in state.run().studies() {
+            for study in state.extras().into_iter().flat_map(|run| run.studies()) {
                 let same = old.iter().position(|other| other.key() == study.key());
                 list.studies.push(same.map_or(study, |index| old.swap_remove(index)));
             }

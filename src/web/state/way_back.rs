@@ -6,8 +6,8 @@ use super::{NextAction, PageContext, Place};
 use crate::learning::LessonRef;
 use crate::web::dom::browser;
 use crate::web::dom::visit::use_visit;
-use explainer::StepName;
 use leptos::prelude::*;
+use teaching::StepName;
 
 /// Makes the Next button leave a lesson for another page.
 pub struct WayBack {

@@ -12,10 +12,10 @@ use crate::web::dom::rows::bind_rows;
 use crate::web::dom::signal::State;
 use crate::web::state::{PageContext, PageState, use_page};
 use draw::scene::Subject;
-use explainer::snapshots::Screen;
 use explainer::{Gesture, TextAction};
 use leptos::prelude::*;
 use leptos::{ev, html};
+use teaching::snapshots::Screen;
 
 #[component]
 pub fn Actions() -> impl IntoView {
@@ -243,7 +243,7 @@ pub fn TextActionForm(action: &'static TextAction) -> impl IntoView {
     view! {
         <form
             class="give"
-            hidden=move || page.with_input(|state| !state.run().has_use_for(act))
+            hidden=move || page.with_input(|state| !state.has_use_for(act))
             on:submit=submit
         >
             <input
@@ -264,9 +264,10 @@ pub fn TextActionForm(action: &'static TextAction) -> impl IntoView {
 pub fn AnotherSample() -> impl IntoView {
     let page = use_page();
     let take = move |_| page.update(PageState::take_another_sample);
+    let is_one_sample = |state: &PageState| state.extras().is_some_and(|run| run.is_one_sample());
     view! {
         <div class="contents">
-            <Show when=move || page.with_input(|state| state.run().is_one_sample())>
+            <Show when=move || page.with_input(is_one_sample)>
                 <button type="button" class="another-sample" on:click=take>"Another sample"</button>
             </Show>
         </div>

@@ -8,12 +8,13 @@ use crate::web::dom::bind::Bound;
 use crate::web::dom::owned::{Tasks, effect};
 use crate::web::dom::time_slice::TimeSlice;
 use crate::web::state::{PageContext, use_page};
-use explainer::lesson::Attempt;
-use explainer::lesson::alternatives::{Alternatives, Cells, RowRun};
-use explainer::{Entry, Step};
+use explainer::Entry;
 use leptos::ev;
 use leptos::prelude::*;
 use link::Link;
+use teaching::Step;
+use teaching::lesson::Attempt;
+use teaching::lesson::alternatives::{Alternatives, Cells, RowRun};
 
 /// The table of a step that is not prerendered. Empty if the step has none.
 #[component]

@@ -2,14 +2,14 @@
 
 use crate::web::dom::{frame, host, site};
 use crate::web::state::use_page;
-use explainer::Player;
+use explainer::PlainPlayer;
 use leptos::prelude::*;
 use link::figure::{CAPTION_KEY, CONTROL_KEY};
 
 const NOTICE: &str = "This link has its author’s own words: names, a note, labels or a caption. \
                       They are not by Moving Parts.";
 
-fn has_authors_words(run: &dyn Player) -> bool {
+fn has_authors_words(run: &dyn PlainPlayer) -> bool {
     run.overlay().has_own_words()
         || run.link().parts.iter().any(|(key, _)| key == CAPTION_KEY || key == CONTROL_KEY)
 }

@@ -7,7 +7,8 @@ use leptos::prelude::*;
 
 #[component]
 pub fn Branches() -> impl IntoView {
-    let branches = use_page().memo(|state| state.run().branches());
+    let run = use_page().extras();
+    let branches = Memo::new(move |_| run.with(|run| run.branches()).unwrap_or_default());
     let has_choice = move || branches.with(|lines| lines.len() > 1);
     let lines = |lines: Vec<BranchLine>| {
         lines

@@ -11,7 +11,7 @@ use crate::web::state::Side;
 use crate::web::state::use_page;
 use crate::web::state::{PageContext, Tab};
 
-use explainer::Player;
+use explainer::PlainPlayer;
 use leptos::prelude::*;
 use link::frame::Show;
 
@@ -89,11 +89,12 @@ fn CaptionIfNeeded() -> impl IntoView {
 }
 
 /// Whether the run has input from the reader on which its caption may comment.
-fn has_verdict(run: &dyn Player) -> bool {
+fn has_verdict(run: &dyn PlainPlayer) -> bool {
     if run.is_text_collapsed() {
         return false;
     }
-    !run.form_label().is_empty() || !run.text_label().is_empty() || run.has_own_data()
+    let has_form = run.extras().is_some_and(|run| !run.form_label().is_empty());
+    has_form || !run.text_label().is_empty() || run.has_own_data()
 }
 
 /// How many runs have a picture, and whether their diagram is shown.

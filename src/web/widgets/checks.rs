@@ -4,10 +4,10 @@
 use super::words::Paragraph;
 use crate::web::dom::remount::Remount;
 use crate::web::state::{Side, use_page};
-use explainer::prose::with_links_only;
 use explainer::{Check, Player, Verdict};
 use leptos::prelude::*;
 use sim::{Micros, time};
+use teaching::prose::with_links_only;
 
 #[derive(Clone, PartialEq)]
 struct Line {
@@ -33,7 +33,7 @@ pub fn Checks() -> impl IntoView {
     let runs = use_page().memo(|state| {
         Side::BOTH
             .into_iter()
-            .filter_map(|side| Some((side, lines_of(state.runs.get(side)?))))
+            .filter_map(|side| Some((side, lines_of(state.runs.get(side)?.extras()?))))
             .collect::<Vec<_>>()
     });
     let lists = |runs: Vec<(Side, Vec<Line>)>| {
@@ -86,7 +86,7 @@ fn HeldCheck(claim: &'static str) -> impl IntoView {
 fn PendingCheck(side: Side, check: Check) -> impl IntoView {
     let claim = check.claim;
     let reason = use_page().memo(move |state| {
-        let reason = state.runs.get(side).and_then(|run| run.pending_reason(&check));
+        let reason = state.runs.get(side).and_then(|run| run.extras()?.pending_reason(&check));
         reason.unwrap_or_else(|| "It breaks later in this run.".into())
     });
     view! {

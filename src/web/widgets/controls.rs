@@ -9,12 +9,13 @@ use crate::web::dom::bind::{Bound, target_of};
 use crate::web::dom::browser;
 use crate::web::dom::owned::effect;
 use crate::web::state::{PageContext, PageState, Phase, use_page};
-use explainer::lesson::control::{option_after, with_typed};
-use explainer::lesson::{Input, SheetNumber, Stops};
-use explainer::snapshots::Screen;
-use explainer::{ActionButton, SettingSpec, Step, View, prose};
+use explainer::{ActionButton, SettingSpec, View};
 use leptos::ev;
 use leptos::prelude::*;
+use teaching::lesson::control::{option_after, with_typed};
+use teaching::lesson::{Input, SheetNumber, Stops};
+use teaching::snapshots::Screen;
+use teaching::{Step, prose};
 
 /// Binds the controls within `root`, if it has any.
 pub fn bind(root: &Bound, page: PageContext, step: &'static Step) {
@@ -130,14 +131,14 @@ fn bind_stops(element: &Bound, page: PageContext, stops: Stops<'static>) {
 
 /// A slider for the number with this name in a calculator's text.
 fn bind_sheet_number(element: &Bound, page: PageContext, name: &'static str) {
-    let Some(Ok(number)) = page.run().with_untracked(|run| SheetNumber::find(run, name)) else {
+    let Some(Ok(number)) = page.extras().with_untracked(|run| SheetNumber::find(run, name)) else {
         return;
     };
     let values = number.values.clone();
-    let first = page.run().with_untracked(|run| number.position_in(run)).flatten().unwrap_or(0);
+    let first = page.extras().with_untracked(|run| number.position_in(run)).flatten().unwrap_or(0);
     let number = StoredValue::new(number);
     let position = move || {
-        page.run()
+        page.extras()
             .with_editor(|run| number.try_with_value(|number| number.position_in(run))?)
             .flatten()
     };
@@ -157,7 +158,9 @@ fn bind_sheet_number(element: &Bound, page: PageContext, name: &'static str) {
         set,
     );
     let value = move || {
-        page.run().with_editor(|run| number.try_with_value(|number| number.value_in(run))).flatten()
+        page.extras()
+            .with_editor(|run| number.try_with_value(|number| number.value_in(run)))
+            .flatten()
     };
     element.find(handle::CONTROL_VALUE).text(move || value().unwrap_or_default());
 }
@@ -258,5 +261,5 @@ fn handles(page: PageContext) -> Vec<ActionButton> {
         .pictures()
         .scene_for(&View { parts: page.parts(), ..Screen::POST.view() })
         .unwrap_or_default();
-    page.with(|state| explainer::lesson::control::handles(state.run(), &scene))
+    page.with(|state| teaching::lesson::control::handles(state.run(), &scene))
 }

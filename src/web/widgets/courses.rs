@@ -12,10 +12,10 @@ use crate::web::dom::site::Thumbnail;
 use crate::web::loading::{Lazy, LoadingPart, Missing, load_once};
 use crate::web::state::progress::{change_progress, read_progress};
 use crate::web::state::way_back::{self, WayBack};
-use explainer::StepName;
 use leptos::ev;
 use leptos::prelude::*;
 use std::sync::OnceLock;
+use teaching::StepName;
 use wasm_split_helpers::{SplitLoaderError, wasm_split};
 
 /// The built-in courses, which are fetched once.

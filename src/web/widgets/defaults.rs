@@ -15,12 +15,14 @@ pub fn Leftovers(
     page.update(PageState::note_choices_of_link);
     let leftovers = page.input_memo(PageState::leftovers);
     let title = Memo::new(move |_| {
-        let system = page.with_input(|state| state.run().real_defaults().system);
+        let system =
+            page.with_input(|state| state.extras().map_or("", |run| run.real_defaults().system));
         title(leftovers.with(Vec::len), system)
     });
     let label = page.input_memo(|state| {
-        let defaults = state.run().real_defaults();
-        let has_real_defaults = !defaults.system.is_empty() || !defaults.values.is_empty();
+        let defaults = state.extras().map(|run| run.real_defaults());
+        let has_real_defaults =
+            defaults.is_some_and(|real| !real.system.is_empty() || !real.values.is_empty());
         String::from(if has_real_defaults { "Real defaults" } else { "Defaults" })
     });
     let restore = move |_| {

@@ -5,8 +5,8 @@ use super::readouts::ReadoutFact;
 use crate::web::dom::remount::Remount;
 use crate::web::state::{PageContext, PageState, Phase, use_page};
 use explainer::Readout;
-use explainer::fact::Evidence;
 use leptos::prelude::*;
+use teaching::fact::Evidence;
 
 /// Shows the metric or check that supports the lesson step's claim, or “?” until the step's
 /// question is answered. A number that the step's text already states is shown only once the reader

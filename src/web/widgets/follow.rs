@@ -13,7 +13,7 @@ use leptos::{ev, html};
 pub fn FollowList() -> impl IntoView {
     let page = use_page();
     let list = NodeRef::<html::Select>::new();
-    let subjects = page.memo(|state| named_subjects(state.run()));
+    let subjects = page.memo(|state| state.extras().map(named_subjects).unwrap_or_default());
     effect(move || {
         if let Some(list) = list.get() {
             list.set_value(&page.followed().map(Subject::word).unwrap_or_default());

@@ -27,7 +27,7 @@ pub fn Log() -> impl IntoView {
     let story = Memo::new(move |_| {
         let (subject, ..) = followed.get()?;
         page.with_input(|state| {
-            Some((state.run().subject_name(subject)?, state.run().state_history(subject)))
+            Some((state.run().subject_name(subject)?, state.extras()?.state_history(subject)))
         })
     });
     let content = |story| match story {

@@ -6,12 +6,13 @@ use super::words::{Paragraph, about_run};
 use crate::markup::{Words, handle, prompts, tag};
 use crate::web::loading::Lazy;
 use crate::web::state::{Answer, PageContext, PageState, Phase, use_page};
-use explainer::description::proper_names;
-use explainer::fact::is_close;
-use explainer::{Predict, Readout};
+use explainer::Readout;
 use leptos::ev;
 use leptos::prelude::*;
 use practice::typed::Field;
+use teaching::Predict;
+use teaching::description::proper_names;
+use teaching::fact::is_close;
 use wasm_split_helpers::{SplitLoaderError, wasm_split};
 
 /// The field for a typed answer is loaded on demand, because it needs the parser for numbers.

@@ -79,8 +79,8 @@ impl Value {
 /// A row for each labelled readout of either run.
 fn rows(state: &PageState, shorten: fn(Readout) -> Readout) -> Vec<Row> {
     let readouts_of = |side| -> Vec<Readout> {
-        let readouts = state.runs.get(side).map(|run| run.readouts()).unwrap_or_default();
-        readouts.into_iter().map(shorten).collect()
+        let run = state.runs.get(side).and_then(|run| run.extras());
+        run.into_iter().flat_map(|run| run.readouts()).map(shorten).collect()
     };
     let first_run = readouts_of(Side::First);
     let second_run = readouts_of(Side::Second);

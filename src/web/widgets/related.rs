@@ -14,7 +14,8 @@ pub fn RelatedTopics() -> impl IntoView {
     let page = use_page();
     let with_same_input = page.input_memo(links_with_same_input);
     let links = Memo::new(move |_| {
-        let related = page.with(|state| state.run().related()).into_iter().flat_map(links_to);
+        let related =
+            page.extras().with(|run| run.related()).into_iter().flatten().flat_map(links_to);
         let mut links = with_same_input.get();
         links.extend(related);
         links
@@ -36,11 +37,11 @@ pub fn RelatedTopics() -> impl IntoView {
 
 /// The text and the URL fragment of a link to each other topic that can run with this run's input.
 fn links_with_same_input(state: &PageState) -> Vec<(String, String)> {
-    let slug = state.entry.meta.slug;
+    let slug = state.topic.meta().slug;
     let Some(input) = topics::find(slug).and_then(|card| card.shared_input) else {
         return Vec::new();
     };
-    let parts = state.run().shared_parameters();
+    let parts = state.extras().map(|run| run.shared_parameters()).unwrap_or_default();
     if parts.is_empty() {
         return Vec::new();
     }

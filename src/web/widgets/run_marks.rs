@@ -7,11 +7,11 @@ use crate::markup::run_marks::{self, Described};
 use crate::web::dom::bind::Bound;
 use crate::web::dom::markup::markup;
 use crate::web::state::{PageContext, PageState, use_page};
-use explainer::Step;
-use explainer::lesson::Variation;
-use explainer::prose::with_unit;
 use leptos::prelude::*;
 use std::sync::OnceLock;
+use teaching::Step;
+use teaching::lesson::Variation;
+use teaching::prose::with_unit;
 
 /// Whether the figure shows another run than the described one.
 fn has_left(page: PageContext, step: &'static Step, described: Described) -> Memo<bool> {
@@ -21,10 +21,11 @@ fn has_left(page: PageContext, step: &'static Step, described: Described) -> Mem
         let shows_other_run = || {
             let other = other_run.get_or_init(|| match described {
                 Described::Start => None,
-                Described::Solution => step.solution(state.entry),
-                Described::Guess => {
-                    step.with_moves(state.entry, &Variation::read(&step.metadata).ok()??.moves)
-                }
+                Described::Solution => step.solution(state.topic.entry()?),
+                Described::Guess => step.with_moves(
+                    state.topic.entry()?,
+                    &Variation::read(&step.metadata).ok()??.moves,
+                ),
             });
             other.as_ref().is_some_and(|other| state.shows_run(other))
         };
@@ -75,7 +76,7 @@ impl LiveValue {
             return None;
         }
         let quoted = with_unit(state.outcome().iter().find(|readout| readout.key == key)?);
-        let live = state.run().readouts().into_iter().find(|readout| readout.key == key);
+        let live = state.extras()?.readouts().into_iter().find(|readout| readout.key == key);
         let live = live.map(|readout| state.qualified(readout));
         // The text quotes the end of the step, with which no earlier value can be compared.
         let is_at_rest = !state.runs.is_busy() && state.is_at_end_of_step();

@@ -12,9 +12,9 @@ use crate::web::dom::{browser, frame};
 use crate::web::paint::canvas::{Canvas, CanvasRef, Fit};
 use crate::web::state::use_page;
 use crate::web::state::{Host, PageContext, PaneKind, Side, Tab};
-use explainer::description::{after_note, split_at_names};
 use leptos::prelude::*;
 use std::rc::Rc;
+use teaching::description::{after_note, split_at_names};
 
 /// The first picture of a run. While two runs are compared, a line above each picture names the
 /// run's settings.
@@ -73,9 +73,9 @@ pub fn Diagram(side: Side, class: &'static str, fit: Fit) -> impl IntoView {
 
 /// The picture that a step asks for, or the stages of two compared runs.
 #[component]
-pub fn StepPicture(picture: explainer::Picture, fit: Fit) -> impl IntoView {
+pub fn StepPicture(picture: teaching::Picture, fit: Fit) -> impl IntoView {
     let page = use_page();
-    if picture == explainer::Picture::Diagram && !page.is_comparing() {
+    if picture == teaching::Picture::Diagram && !page.is_comparing() {
         view! { <Diagram side=Side::First class="stage-side" fit /> }.into_any()
     } else {
         page.sides().map(|side| view! { <Stage side fit /> }).collect_view().into_any()
@@ -93,7 +93,7 @@ fn PictureFrame(class: &'static str, children: Children) -> impl IntoView {
     }
     let name = move || {
         let title = page.place().and_then(|place| place.get()).map(|step| step.title);
-        let topic_title = page.entry()?.meta.title;
+        let topic_title = page.meta()?.title;
         Some(title.filter(|title| !title.is_empty()).unwrap_or(topic_title).to_string())
     };
     view! { <div class=class role="figure" aria-label=name>{children()}</div> }.into_any()

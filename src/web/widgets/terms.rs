@@ -9,9 +9,9 @@ use crate::web::dom::signal::State;
 use crate::web::dom::site::SiteLink;
 use crate::web::dom::{browser, frame, site};
 use crate::web::loading::{Lazy, load_glossary};
-use explainer::lesson::glossary;
 use gloo_events::{EventListener, EventListenerOptions};
 use leptos::prelude::*;
+use teaching::lesson::glossary;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, KeyboardEvent};
 

@@ -8,11 +8,12 @@ use crate::web::dom::bind::Bound;
 use crate::web::dom::markup::markup;
 use crate::web::dom::{frame, site};
 use crate::web::state::{PageContext, use_page};
-use explainer::lesson::Condition;
-use explainer::{Lesson, Readout};
+use explainer::Readout;
 use leptos::ev;
 use leptos::prelude::*;
 use std::rc::Rc;
+use teaching::Lesson;
+use teaching::lesson::Condition;
 
 /// A text of several blocks.
 #[component]
@@ -75,7 +76,7 @@ pub fn bind_words(root: &Bound, page: PageContext) {
             // Subscribes to the passing of time.
             page.time();
             let condition = Condition::read(&condition).ok()?;
-            let is_met = page.run().with_untracked(|player| condition.is_met(player))?;
+            let is_met = page.extras().with_untracked(|player| condition.is_met(player))?;
             is_met.then(|| "step".into())
         });
     }

@@ -2,8 +2,8 @@
 //! example. The test suite that all topics share covers only the first lesson.
 
 use draw::scene::Shape;
-use explainer::snapshots::Screen;
 use explainer::{Parts, View};
+use teaching::snapshots::Screen;
 
 #[test]
 fn events_keep_the_case_of_names_and_named_keys_have_versions() {
@@ -21,7 +21,7 @@ fn events_keep_the_case_of_names_and_named_keys_have_versions() {
 
 #[test]
 fn no_lesson_step_mentions_the_shop_in_the_plain_style() {
-    for step in (crate::ENTRY.lessons)().iter().flat_map(|lesson| lesson.steps.iter()) {
+    for step in teaching::lessons_of(&crate::ENTRY).iter().flat_map(|lesson| lesson.steps.iter()) {
         let mut link = link::Link { at: Some(step.end()), ..step.link() };
         link.parts.push(("picture.things".into(), "plain".into()));
         let mut player = (crate::ENTRY.open)(&link).0;

@@ -190,7 +190,6 @@ impl Explainer for World {
     };
     const DIAGRAM: Option<&'static dyn Diagram<Self>> = Some(&picture::diagram::Analysis);
     const CALCULATOR: Option<&'static dyn Calculator<Self>> = Some(&page::SheetEditor);
-    const SLIDERS: Option<&'static dyn Sliders<Self>> = Some(&sliders::SheetSliders);
     const STROKES: Option<&'static dyn Strokes<Self>> = Some(&picture::day::PeakDrag);
     const STUDIES: Option<&'static dyn Studies<Self>> = Some(&study::RangeStudies);
 

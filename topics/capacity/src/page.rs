@@ -15,7 +15,7 @@ use crate::{export, reading};
 use estimate::notepad::LineRole;
 use estimate::{Sheet, Shown, Spread, Unused, shown_as, shown_briefly};
 use explainer::page::{Example, KnownName, Rewrite};
-use explainer::{Calculator, Note, Page, ParseError, Piece, Table};
+use explainer::{Calculator, Note, Page, ParseError, Piece, Sliders, Table};
 
 const HINT: &str = "Change a number, or add a line and use its name in other lines. Here you see \
                     how the current line is calculated.";
@@ -285,6 +285,10 @@ fn short_range_text(mut result: Vec<(String, i16)>, mut low: Shown, mut high: Sh
 pub struct SheetEditor;
 
 impl Calculator<World> for SheetEditor {
+    fn sliders(&self) -> Option<&'static dyn Sliders<World>> {
+        Some(&crate::sliders::SheetSliders)
+    }
+
     fn label(&self) -> &'static str {
         "Sheet"
     }

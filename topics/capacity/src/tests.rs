@@ -46,7 +46,7 @@ fn every_preset_calculates() {
 #[test]
 fn linked_words_are_the_names_of_their_lines() {
     let mut seen = 0;
-    for step in (crate::ENTRY.lessons)().iter().flat_map(|lesson| lesson.steps) {
+    for step in teaching::lessons_of(&crate::ENTRY).iter().flat_map(|lesson| lesson.steps) {
         let (link, _) = link::parse(&format!("#/capacity?{}", step.state));
         let (mut player, complaints) = (crate::ENTRY.open)(&link);
         assert!(complaints.is_empty(), "{}: {complaints:?}", step.title);

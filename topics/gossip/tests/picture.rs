@@ -3,7 +3,8 @@
 
 use super::runs::{run, value_of};
 use draw::scene::{Scene, Shape, Token};
-use explainer::{Parts, View, handout};
+use explainer::{Parts, View};
+use teaching::handout;
 
 const DESK: (f32, f32) = (802.0, 586.0);
 const PHONE: (f32, f32) = (390.0, 282.0);
@@ -128,7 +129,7 @@ fn phi_reaches_8_after_18_mean_gaps() {
 
 #[test]
 fn every_step_has_its_note_all_the_way() {
-    for step in (gossip::ENTRY.lessons)().iter().flat_map(|lesson| lesson.steps) {
+    for step in teaching::lessons_of(&gossip::ENTRY).iter().flat_map(|lesson| lesson.steps) {
         let mut player = handout::opened(&gossip::ENTRY, step);
         let from = player.now();
         let parts = Parts::named(player.parts(), step.parts);

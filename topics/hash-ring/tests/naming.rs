@@ -3,8 +3,8 @@
 
 use super::runs::{run, texts};
 use draw::scene::Shape;
-use explainer::snapshots::Screen;
 use explainer::{Parts, View};
+use teaching::snapshots::Screen;
 
 #[test]
 fn pasted_names_stay_distinct_on_a_phone_and_a_newcomer_continues_them() {

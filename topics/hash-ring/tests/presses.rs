@@ -7,8 +7,8 @@ use super::cassandra::stored;
 use super::numbers::texts;
 use super::ring::open;
 use crate::settings::Setting;
-use explainer::snapshots::Screen;
 use explainer::{Player, Verdict, View};
+use teaching::snapshots::Screen;
 
 /// A run with the servers Cedar, Willow and Linden. The next one to join is Hazel.
 const SHOP: &str = "names=shop&servers=3&vnodes=2&keys=24";

@@ -4,6 +4,7 @@
 //! Acting in the past starts a new *branch* of the run, and the old one keeps the later actions.
 
 use explainer::Player;
+use explainer::player::Change;
 use sim::SECOND;
 
 pub fn open(query: &str) -> Box<dyn Player> {
@@ -25,11 +26,11 @@ fn skipped_actions_come_back_on_every_branch() {
     player.seek(SECOND);
     player.act("crash(4)").unwrap();
     set_servers(player, 3);
-    player.switch_branch(0);
+    player.apply(Change::Branch(0)).unwrap();
     assert_eq!((actions(player).len(), player.skipped_actions()), (0, 1));
     set_servers(player, 5);
     assert_eq!(actions(player), ["crash(5)"]);
-    player.switch_branch(1);
+    player.apply(Change::Branch(1)).unwrap();
     assert_eq!(actions(player), ["crash(4)"]);
 }
 
@@ -51,7 +52,7 @@ fn an_earlier_action_leaves_skipped_actions_on_the_old_branch() {
     player.act("crash(1)").unwrap();
     set_servers(player, 5);
     assert_eq!(actions(player), ["crash(1)"]);
-    player.switch_branch(0);
+    player.apply(Change::Branch(0)).unwrap();
     assert_eq!(actions(player), ["crash(5)"]);
 }
 

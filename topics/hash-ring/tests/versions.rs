@@ -28,7 +28,7 @@ fn a_version_has_settings_seed_branches_and_skipped_actions() {
     // Change the seed, the actions, the settings and what is followed.
     player.begin(Change::Seed(99)).unwrap();
     assert!(!player.version().unwrap().is_same(&saved));
-    player.reset();
+    player.apply(Change::Reset).unwrap();
     set_servers(player, 9);
     player.set_follow(player.parse_subject("server-9"));
     assert!(player.followed().is_some());
@@ -40,7 +40,7 @@ fn a_version_has_settings_seed_branches_and_skipped_actions() {
     set_servers(player, 5);
     assert!(!player.version().unwrap().is_same(&saved));
     assert_eq!(actions(player), ["crash(4)"]);
-    player.switch_branch(0);
+    player.apply(Change::Branch(0)).unwrap();
     assert_eq!(actions(player), ["crash(5)"]);
 }
 

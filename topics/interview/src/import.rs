@@ -11,9 +11,9 @@ use crate::model::problem::Problem;
 use crate::model::question::Question;
 use crate::model::record::{Choice, LAST_VARIANT, Prediction, Record, Seen, Step};
 use crate::model::trial::{Harm, Trial};
+use crate::model::versions::{self, InterviewRules};
 use designer::model::MOST_BYTES as MAX_DESIGN_BYTES;
 use explainer::OwnData;
-use explainer::formats::interviews::{self, InterviewRules};
 
 pub const MAX_SHEET_BYTES: usize = 2_000;
 
@@ -114,7 +114,7 @@ fn read_part(record: &mut Record, key: &str, value: &str) -> Result<(), String> 
     match key {
         "record" => {
             let problem = record.problem.map_or("", |problem| problem.profile().key);
-            set_rules(record, interviews::rules_of(value)?.for_problem(problem))?;
+            set_rules(record, versions::rules_of(value)?.for_problem(problem))?;
         }
         "problem" => {
             let problem = Problem::read(value)?;
@@ -272,7 +272,7 @@ impl OwnData for Data {
         }
         if key == "record" {
             self.is_newer =
-                value.parse::<u32>().is_ok_and(|version| version > interviews::TODAY.version);
+                value.parse::<u32>().is_ok_and(|version| version > versions::TODAY.version);
             if self.is_newer {
                 self.record = Record::default();
                 return Some(Err("this interview was saved by a newer version of the page; \

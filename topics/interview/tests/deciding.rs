@@ -2,17 +2,17 @@
 
 use super::judging::latest;
 use explainer::Simulation;
-use explainer::formats::interviews;
 use interview::model::decisions::{DecisionKind, Pick};
 use interview::model::facts::Facts;
 use interview::model::problem::Problem;
 use interview::model::record::{Record, Step};
+use interview::model::versions;
 use interview::world::World;
 
 #[test]
 fn the_run_of_a_choice_ends_with_its_verdict_and_moral() {
     let record = Record {
-        rules: interviews::TODAY,
+        rules: versions::TODAY,
         problem: Some(Problem::Tickets),
         step: Step::Decide,
         decision_kind: DecisionKind::Dive,

@@ -2,7 +2,6 @@
 //! design of a problem with one change to its text.
 
 use designer::model::Standing;
-use explainer::formats::interviews;
 use interview::model::advice::{for_goal, for_overload, for_problem, for_trial};
 use interview::model::estimates::{Grade, Quantity, judge, rounded, with_line};
 use interview::model::facts::Facts;
@@ -13,6 +12,7 @@ use interview::model::record::{Record, Seen};
 use interview::model::reference;
 use interview::model::report::Report;
 use interview::model::trial::{self, Trial};
+use interview::model::versions;
 use std::collections::BTreeSet;
 
 /// The variants to test. `VARIANTS=500 cargo test -p interview reference_design` tries more, and
@@ -23,7 +23,7 @@ fn variants() -> std::ops::RangeInclusive<u32> {
 
 /// The requirements of a variant, in the latest format.
 pub fn latest(problem: Problem, variant: u32) -> Facts {
-    Facts::new(problem, variant, interviews::TODAY)
+    Facts::new(problem, variant, versions::TODAY)
 }
 
 /// The requirements of the first variant of a problem that satisfies a condition.
@@ -86,8 +86,8 @@ fn the_reference_design_meets_every_goal_and_the_empty_one_none() {
         (Problem::Video, heaviest_video),
     ];
     let in_each_format = |(problem, variant): (Problem, u32)| {
-        let earlier = interviews::UNSTATED.for_problem(problem.profile().key);
-        let mut all_rules = vec![earlier, interviews::TODAY];
+        let earlier = versions::UNSTATED.for_problem(problem.profile().key);
+        let mut all_rules = vec![earlier, versions::TODAY];
         all_rules.dedup();
         all_rules.into_iter().map(move |rules| Facts::new(problem, variant, rules))
     };
@@ -147,7 +147,7 @@ fn a_text_cannot_lower_its_load() {
 #[test]
 fn variants_differ_in_every_answer_that_has_a_choice() {
     for problem in Problem::ALL {
-        for question in Question::useful(interviews::TODAY) {
+        for question in Question::useful(versions::TODAY) {
             let answers: BTreeSet<_> =
                 (1..60).map(|variant| question.answer(&latest(problem, variant))).collect();
             // Different skews can have the same answer in words.
@@ -252,7 +252,7 @@ fn every_suggested_lesson_exists_under_its_title() {
         lessons.push(for_problem(problem));
     }
     let asked: Vec<_> =
-        Question::useful(interviews::TODAY).map(|question| (question, Seen::Nothing)).collect();
+        Question::useful(versions::TODAY).map(|question| (question, Seen::Nothing)).collect();
     for (sheet, asked) in [("", Vec::new()), ("storage = 1 kB", asked)] {
         let report =
             Report::new(&Record { sheet: sheet.into(), asked, ..Record::default() }, &strict);

@@ -4,11 +4,11 @@
 //! its answer. It was written by the last version that had no other format, and is never updated.
 
 use explainer::form::Control;
-use explainer::formats::interviews;
 use interview::model::facts::Facts;
 use interview::model::goals::Goal;
 use interview::model::problem::Problem;
 use interview::model::question::Question;
+use interview::model::versions;
 
 #[test]
 fn a_stored_interview_has_the_same_questions_and_answers() {
@@ -38,8 +38,8 @@ fn a_stored_interview_has_the_same_questions_and_answers() {
 #[test]
 fn a_stored_interview_gets_no_new_goal_or_question() {
     assert!(
-        !Goal::all(&Facts::new(Problem::Tickets, 1, interviews::rules_of("1").unwrap()))
+        !Goal::all(&Facts::new(Problem::Tickets, 1, versions::rules_of("1").unwrap()))
             .contains(&Goal::SoldOnce)
     );
-    assert!(Question::read("dive", interviews::rules_of("1").unwrap()).is_err());
+    assert!(Question::read("dive", versions::rules_of("1").unwrap()).is_err());
 }

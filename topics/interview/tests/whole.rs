@@ -4,7 +4,6 @@
 use super::judging::latest;
 use super::runs;
 use explainer::form::{Cell, Command, Control, Words};
-use explainer::formats::interviews;
 use explainer::{Drawn, Gesture, Parts, Player, View};
 use interview::model::estimates::Quantity;
 use interview::model::facts::Facts;
@@ -12,6 +11,7 @@ use interview::model::problem::Problem;
 use interview::model::question::Question;
 use interview::model::reference;
 use interview::model::trial::Trial;
+use interview::model::versions;
 use testkit::steps::assert_legible;
 
 /// One server and one database, so that each crash is an outage.
@@ -97,7 +97,7 @@ impl Candidate {
 #[test]
 fn an_interview_of_format_1_ends_in_its_released_report() {
     let mut you = Candidate::new("interview?record=1&problem=shortener&since=1800000000");
-    let facts = Facts::new(Problem::Shortener, 1, interviews::rules_of("1").unwrap());
+    let facts = Facts::new(Problem::Shortener, 1, versions::rules_of("1").unwrap());
     you.press(&["ask/users", "ask/cloud", "ask/writes", "ask/reads", "ask/size", "ask/failures"]);
     you.clock_s += 300;
     you.press(&["on/estimate"]);

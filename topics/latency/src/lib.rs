@@ -147,12 +147,9 @@ impl Explainer for World {
         ("What a copy near the user saves", "#/cdn?lesson=near.1"),
         ("Percentiles in monitoring", "#/monitoring?lesson=tail"),
     ];
-    const GUESS: Option<&'static Guess> = Some(&guess::GUESS);
     const DIAGRAM: Option<&'static dyn Diagram<Self>> = Some(&picture::Waterfall);
     const STROKES: Option<&'static dyn Strokes<Self>> = Some(&picture::gestures::Gestures);
     const CALCULATOR: Option<&'static dyn Calculator<Self>> = Some(&sheet::PathEditor);
-    const SLIDERS: Option<&'static dyn Sliders<Self>> = Some(&sliders::RequestSliders);
-    const PROBES: Option<&'static dyn Probes<Self>> = Some(&probes::MachineProbes);
     const STUDIES: Option<&'static dyn Studies<Self>> = Some(&study::RequestStudies);
 }
 

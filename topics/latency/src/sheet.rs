@@ -16,7 +16,9 @@ use crate::world::{MOST_ROWS, World};
 use estimate::notepad::LineRole;
 use explainer::page::{Clarification, KnownName, KnownNumber, Rewrite, Total, Worksheet};
 use explainer::words::shortened;
-use explainer::{Calculator, Note, Page, ParseError, Piece, Subjects, Table};
+use explainer::{
+    Calculator, Guess, Note, Page, ParseError, Piece, Probes, Sliders, Subjects, Table,
+};
 use std::rc::Rc;
 
 const HINT: &str = "Write a step and its time on each line. A remark begins with #.";
@@ -191,6 +193,18 @@ fn step_note(world: &World, line_index: usize) -> Note {
 pub struct PathEditor;
 
 impl Calculator<World> for PathEditor {
+    fn sliders(&self) -> Option<&'static dyn Sliders<World>> {
+        Some(&crate::sliders::RequestSliders)
+    }
+
+    fn probes(&self) -> Option<&'static dyn Probes<World>> {
+        Some(&crate::probes::MachineProbes)
+    }
+
+    fn guess(&self) -> Option<&'static Guess> {
+        Some(&crate::guess::GUESS)
+    }
+
     fn label(&self) -> &'static str {
         "Your request"
     }

@@ -2,9 +2,10 @@
 //! with its pictures.
 
 use draw::scene::Shape;
-use explainer::lesson::alternatives::cell_text;
-use explainer::snapshots::{self, Screen};
-use explainer::{Player, handout};
+use explainer::Player;
+use teaching::handout;
+use teaching::lesson::alternatives::cell_text;
+use teaching::snapshots::{self, Screen};
 use testkit::steps::steps;
 
 /// The calculator shows its results at once. So neither a step with a question nor the step before

@@ -81,8 +81,8 @@ fn own_operations_are_performed_in_their_order() {
 #[test]
 fn the_filters_answer_as_the_lesson_on_reads_says() {
     let blocks = |step: usize| {
-        let step = explainer::lesson::archive::step_named(&lsm_tree::ENTRY, "read", step).unwrap();
-        let readouts = explainer::handout::run(&lsm_tree::ENTRY, step).readouts();
+        let step = teaching::lesson::archive::step_named(&lsm_tree::ENTRY, "read", step).unwrap();
+        let readouts = teaching::handout::run(&lsm_tree::ENTRY, step).readouts();
         readouts.iter().find(|readout| readout.key == "blocks").unwrap().value.unwrap()
     };
     assert_eq!((blocks(1), blocks(2)), (3.0, 1.0));

@@ -136,7 +136,7 @@ fn netflix_needs_a_second_region_whose_servers_already_run() {
 #[test]
 fn each_chapter_links_to_its_design_in_the_studio() {
     use Incident::*;
-    let lessons = (outages::ENTRY.lessons)();
+    let lessons = teaching::lessons_of(&outages::ENTRY);
     let in_order_of_lessons = [Twilio, Ebs, Slack, GitHub, DynamoDb, Netflix];
 
     let mut missing = Vec::new();

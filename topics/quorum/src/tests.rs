@@ -456,7 +456,7 @@ fn pointing_at_a_check_highlights_the_clients_of_its_counterexample() {
     let mut checks_with_clients = 0;
     let mut checks_with_several_clients = 0;
 
-    for lesson in (ENTRY.lessons)() {
+    for lesson in teaching::lessons_of(&ENTRY) {
         for step in lesson.steps {
             let mut player = open(step.state);
             player.seek(step.end());

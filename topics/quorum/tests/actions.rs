@@ -198,7 +198,7 @@ fn settings_show_the_values_in_effect() {
 
 #[test]
 fn no_lesson_warns_of_its_own_settings() {
-    for step in (crate::ENTRY.lessons)().iter().flat_map(|lesson| lesson.steps) {
+    for step in teaching::lessons_of(&crate::ENTRY).iter().flat_map(|lesson| lesson.steps) {
         assert_eq!(open(step.state).caveats(), [""; 0], "{}", step.state);
     }
 }

@@ -9,13 +9,18 @@ use crate::script::Script;
 use crate::settings::Setting;
 use explainer::{SettingRules, SettingsSchema, Verdict};
 use serde_json::Value;
+use teaching::lesson::archive::step_named;
 use testkit::Json;
 use testkit::comparison::{Comparison, assert_all_agree};
+
+fn script_of(link: &str) -> Result<Script, String> {
+    Script::of(link, |lesson, step| Some(step_named(&crate::ENTRY, lesson, step)?.link()))
+}
 
 /// Runs a recorded script in the model, and tabulates both sides for each operation.
 fn compare(real: &Value) -> Comparison {
     let link = real.text("link");
-    let ours = Script::of(link).unwrap_or_else(|why| panic!("{link}: {why}"));
+    let ours = script_of(link).unwrap_or_else(|why| panic!("{link}: {why}"));
     let mut table = Comparison::new(link);
     table.exact("queries", ours.operations.len(), real.list("operations").len());
     for (ours, real) in ours.operations.iter().zip(real.list("operations")) {
@@ -64,7 +69,7 @@ fn counterexamples_of_the_search_break_their_checks_as_on_cassandra() {
             "{link} keeps {check}"
         );
 
-        let script = serde_json::json!(Script::of(link).unwrap());
+        let script = serde_json::json!(script_of(link).unwrap());
         let table = compare(
             real.list("scripts")
                 .iter()
@@ -97,7 +102,7 @@ fn recorded_detection_times_and_relays_are_as_stated() {
 
 /// The reason why a link cannot be turned into a script.
 fn refusal(link: &str) -> String {
-    Script::of(link).err().unwrap_or_else(|| panic!("{link} is not refused"))
+    script_of(link).err().unwrap_or_else(|| panic!("{link} is not refused"))
 }
 
 #[test]
@@ -117,7 +122,7 @@ fn a_refusal_names_the_setting_and_offers_a_link_that_runs() {
     ] {
         let why = refusal(link);
         assert!(why.contains(&format!("; write {advice}\n")), "{link}: {why}");
-        assert_eq!(Script::of(why.rsplit(' ').next().expect("a link")).err(), None, "{link}");
+        assert_eq!(script_of(why.rsplit(' ').next().expect("a link")).err(), None, "{link}");
     }
 }
 

@@ -123,7 +123,7 @@ fn delay_lists_with_comments_units_and_bad_lines() {
 
 #[test]
 fn pasted_delays_play_with_the_two_of_three_replicas_that_the_findings_assume() {
-    let mut player = explainer::snapshots::first_view(&crate::ENTRY);
+    let mut player = teaching::snapshots::first_view(&crate::ENTRY);
     let imported = read("delays", "300").result.unwrap().with_real_defaults(&*player, &[]);
     assert_eq!(player.use_imported_data(imported), []);
     player.seek(player.end());

@@ -39,8 +39,8 @@ fn a_client_called_operation_is_not_taken_for_one() {
 /// All text in the picture of a lesson's step, counted from 1.
 fn labels_of_step(lesson: &str, number: usize) -> Vec<String> {
     use draw::scene::Shape;
-    use explainer::{handout, snapshots};
-    let step = explainer::lesson::archive::step_named(&crate::ENTRY, lesson, number).expect(lesson);
+    use teaching::{handout, snapshots};
+    let step = teaching::lesson::archive::step_named(&crate::ENTRY, lesson, number).expect(lesson);
     let scene = snapshots::of_step(
         &mut *handout::explained(&crate::ENTRY, step),
         step,

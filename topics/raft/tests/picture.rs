@@ -3,8 +3,9 @@
 
 use super::runs::run;
 use draw::scene::{Scene, Shape};
-use explainer::{Parts, View, handout};
+use explainer::{Parts, View};
 use raft::picture::Extra;
+use teaching::handout;
 
 /// The width and height of the picture on typical screens, in pixels.
 const DESK: (f32, f32) = (802.0, 586.0);
@@ -22,7 +23,7 @@ fn texts(scene: &Scene) -> Vec<String> {
 /// The texts in the last frame of a lesson's step, such as `elect.1`.
 fn last_frame(name: &str, (width, height): (f32, f32)) -> Vec<String> {
     let (slug, number) = name.split_once('.').unwrap();
-    let step = explainer::lesson::archive::step_named(&raft::ENTRY, slug, number.parse().unwrap())
+    let step = teaching::lesson::archive::step_named(&raft::ENTRY, slug, number.parse().unwrap())
         .expect(name);
     let mut player = handout::run(&raft::ENTRY, step);
     let view =

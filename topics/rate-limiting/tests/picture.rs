@@ -6,9 +6,9 @@
 
 use super::runs::{run, value_of};
 use draw::scene::{Ink, Scene, Shape, Token};
-use explainer::prose::{Piece, pieces};
-use explainer::snapshots::Screen;
 use explainer::{Parts, View};
+use teaching::prose::{Piece, pieces};
+use teaching::snapshots::Screen;
 use testkit::steps::{assert_legible, steps};
 
 fn scene(query: &str) -> Scene {

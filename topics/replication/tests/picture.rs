@@ -3,7 +3,8 @@
 
 use super::runs::{run, value_of};
 use draw::scene::{Face, Scene, Shape};
-use explainer::{Parts, View, handout};
+use explainer::{Parts, View};
+use teaching::handout;
 
 const DESK: (f32, f32) = (802.0, 586.0);
 const PHONE: (f32, f32) = (390.0, 282.0);
@@ -15,7 +16,7 @@ fn scene(query: &str) -> Scene {
 
 /// The last frame of a lesson's step.
 fn last_frame(lesson: &str, number: usize, (width, height): (f32, f32)) -> Scene {
-    let step = explainer::lesson::archive::step_named(&crate::ENTRY, lesson, number).expect(lesson);
+    let step = teaching::lesson::archive::step_named(&crate::ENTRY, lesson, number).expect(lesson);
     let mut player = handout::run(&crate::ENTRY, step);
     let parts = Parts::named(player.parts(), step.parts);
     player.scene(&View { parts, ..View::sized(width, height) })

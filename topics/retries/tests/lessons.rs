@@ -5,7 +5,7 @@ use retries::ENTRY;
 
 /// A readout at the end of a step, with one setting changed.
 fn tried(slug: &str, number: usize, setting: &str, readout: &str) -> f64 {
-    let step = explainer::lesson::archive::step_named(&ENTRY, slug, number).expect(slug);
+    let step = teaching::lesson::archive::step_named(&ENTRY, slug, number).expect(slug);
 
     // The step's link, without the changed setting and without its time.
     let replaced = [setting.split('=').next(), Some("t")];

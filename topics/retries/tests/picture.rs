@@ -3,9 +3,10 @@
 //! after 2 s, and stops at 14 s.
 
 use draw::scene::{Scene, Shape, Token};
-use explainer::{Parts, Player, View, handout};
+use explainer::{Parts, Player, View};
 use retries::{ENTRY, REGISTRATION};
 use sim::SECOND;
+use teaching::handout;
 use testkit::steps::open;
 
 const DESK: (f32, f32) = (802.0, 586.0);
@@ -50,7 +51,7 @@ fn the_last_frame_of_a_step_proves_its_text() {
         ("layers", 5, &["has sent this copy", "Kim’s copy"]),
     ];
     for (slug, number, phrases) in proofs {
-        let step = explainer::lesson::archive::step_named(&ENTRY, slug, number).expect(slug);
+        let step = teaching::lesson::archive::step_named(&ENTRY, slug, number).expect(slug);
         for room in [DESK, PHONE] {
             let shown = words(&scene(&mut *handout::run(&ENTRY, step), step.parts, room));
             for phrase in phrases {
@@ -114,7 +115,7 @@ fn the_first_view_opens_on_the_cause_of_its_storm() {
 
 #[test]
 fn the_first_breaker_step_would_not_recover_without_its_breaker() {
-    let step = explainer::lesson::archive::step_named(&ENTRY, "breaker", 1).expect("a step");
+    let step = teaching::lesson::archive::step_named(&ENTRY, "breaker", 1).expect("a step");
     let player = open(&REGISTRATION, &step.state.replace("cockatiel", "none")).0;
     assert_eq!(
         player.all_events().last().expect("a caption").head,

@@ -5,11 +5,11 @@
 //! A *run* is one execution of the simulation, determined by settings, a seed and the user's
 //! actions. A *figure* is a simulation that an author has embedded in an article or a website.
 
-use crate::optional::{Calculator, Diagram, Probes, Sliders, Strokes, Studies};
+use crate::optional::{Calculator, Diagram, Strokes, Studies};
 use crate::overlay::{NameGroup, Names};
 use crate::{
-    ActionButton, Assignment, Check, Event, Guess, KeyResult, LinkAction, Meta, OwnData, Part,
-    Ranked, Readout, Related, RelatedLink, SettingRules, SettingsSchema, SharedInput, TextAction,
+    ActionButton, Assignment, Check, Event, KeyResult, LinkAction, Meta, OwnData, Part, Ranked,
+    Readout, Related, RelatedLink, SettingRules, SettingsSchema, SharedInput, TextAction,
     TextField, View, Workbench,
 };
 use draw::chart::Chart;
@@ -29,17 +29,10 @@ pub trait Explainer: Simulation + Actions + Drawing + Readouts + Subjects {
     const STROKES: Option<&'static dyn Strokes<Self>> = None;
     /// An editable text with a result for each line.
     const CALCULATOR: Option<&'static dyn Calculator<Self>> = None;
-    /// Sliders for the numbers in the text of `CALCULATOR`.
-    const SLIDERS: Option<&'static dyn Sliders<Self>> = None;
     /// A form with which the user builds something or answers questions.
     const WORKBENCH: Option<&'static dyn Workbench<Self>> = None;
-    /// Microbenchmarks to run on the user's machine.
-    const PROBES: Option<&'static dyn Probes<Self>> = None;
     /// Charts that take longer than a frame to compute.
     const STUDIES: Option<&'static dyn Studies<Self>> = None;
-    /// Parses and grades the answers that users type in lessons. With `None`, an answer is a plain
-    /// number.
-    const GUESS: Option<&'static Guess> = None;
     /// The input that a link can carry over to other topics, such as a pattern of traffic.
     const SHARED_INPUT: Option<SharedInput> = None;
 

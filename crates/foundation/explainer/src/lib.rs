@@ -13,11 +13,12 @@
 //!    the world as checkpoints. To show any time, it clones the checkpoint before it and simulates
 //!    on.
 //! 3. The page sees the session only as a [`Player`], a trait object in which settings are integers
-//!    and actions are text. So the page is compiled once, not once for each topic.
+//!    and actions are text. So the page is compiled once, not once for each topic. A plain
+//!    embedded figure downloads only a part of that, the [`PlainPlayer`].
 //!
-//! A run reports [`Event`]s for its log, [`Readout`]s (metrics) and [`Check`]s (invariants). A
-//! [`lesson`] quotes these in its text, and [`own_data`] lets a topic import output from a real
-//! system.
+//! A run reports [`Event`]s for its log, [`Readout`]s (metrics) and [`Check`]s (invariants). The
+//! lessons of the crate `teaching` quote these, and [`own_data`] lets a topic import output from a
+//! real system.
 //!
 //! # Invariants
 //!
@@ -26,7 +27,7 @@
 //! - The world at a given time does not depend on how it was reached: by playing, seeking or
 //!   replaying.
 //! - Drawing cannot change a world, and what only affects drawing is in the [`View`].
-//! - No link or lesson may cause a panic. Bad input gets a message that names the cause.
+//! - No link may cause a panic. Bad input gets a message that names the cause.
 //!
 //! # Example
 //!
@@ -35,23 +36,14 @@
 //! ```
 
 mod action;
-pub mod algorithm;
 pub mod contract;
 pub mod csv;
-pub mod description;
-pub mod ending;
 #[cfg(test)]
 mod example;
-pub mod extras;
-pub mod fact;
 pub mod faults;
-pub mod figure;
 pub mod form;
-pub mod formats;
-pub mod handout;
 mod impossible;
 mod keys;
-pub mod lesson;
 pub mod link_parsers;
 pub mod listing;
 pub mod map;
@@ -64,13 +56,11 @@ pub mod page;
 mod parts;
 pub mod pasted;
 pub mod player;
-pub mod prose;
 mod registration;
 pub mod report;
 pub mod revision;
 pub mod session;
 pub mod settings;
-pub mod snapshots;
 pub mod summary;
 pub mod sweep;
 mod typing;
@@ -80,10 +70,9 @@ pub mod words;
 pub use action::{ActionButton, LinkAction, TextAction};
 pub use contract::{Actions, Drawing, Explainer, Readouts, Simulation, Subjects};
 pub use form::Workbench;
-pub use lesson::{Fact, Guess, Lesson, Picture, Predict, Step, StepName};
 pub use meta::{AGREES_WITH, Meta, Related, RelatedLink, SharedInput, Source};
 pub use optional::{
-    Calculator, Diagram, Drawn, Gesture, Probes, Run, Sliders, Strokes, Studies, Study,
+    Calculator, Diagram, Drawn, Gesture, Guess, Probes, Run, Sliders, Strokes, Studies, Study,
 };
 pub use outcome::{Check, Event, Readout, Tone, Verdict};
 pub use overlay::{NameGroup, Names, Overlay, ShortNames};
@@ -92,7 +81,7 @@ pub use own_data::{
 };
 pub use page::{Kernel, Measured, Note, Page, ParseError, Piece, Probe, Slider, Table};
 pub use parts::{OptionalPart, Part, Parts};
-pub use player::Player;
+pub use player::{PlainPlayer, Player};
 pub use registration::*;
 pub use revision::Correction;
 pub use session::Session;

@@ -3,7 +3,7 @@
 //! A link that the page has written has plain integers as its settings' values. Reading `ttl=2min`,
 //! explaining a wrong value, or reading an author's custom names and note takes much more code. So
 //! these parsers are called through a table of function pointers. In a browser, that is a minimal
-//! table at first. The full one is installed with a topic's [extras](crate::extras), or alone for a
+//! table at first. The full one is installed with a topic's [extras](crate::player), or alone for a
 //! link that needs it.
 
 use crate::overlay::{self, Overlay};

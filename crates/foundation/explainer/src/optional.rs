@@ -146,6 +146,17 @@ pub trait Calculator<E: Explainer> {
     fn refine(&self, world: &E, view_cache: &mut E::ViewCache) -> bool;
     /// The results as a table, for export.
     fn table(&self, world: &E, view_cache: &E::ViewCache) -> Option<Table>;
+    fn sliders(&self) -> Option<&'static dyn Sliders<E>> {
+        None
+    }
+    fn probes(&self) -> Option<&'static dyn Probes<E>> {
+        None
+    }
+    /// Parses and grades the answers that users type in lessons. With `None`, an answer is a plain
+    /// number.
+    fn guess(&self) -> Option<&'static Guess> {
+        None
+    }
 }
 
 /// Another view of a `Calculator`'s text: a slider for each of its numbers.
@@ -164,6 +175,22 @@ pub trait Probes<E: Explainer> {
     /// Stores a measurement. `key` is a probe's key, `clock` (the browser's timer resolution), or
     /// `message` (a round trip to another thread).
     fn measured(&self, view_cache: &mut E::ViewCache, key: &str, found: Measured);
+}
+
+/// How a guess at an order of magnitude is asked for and graded.
+pub struct Guess {
+    /// Whether the readout with this key is one that such guesses are for.
+    pub applies_to: fn(&str) -> bool,
+    /// Tells the reader what to type as an answer.
+    pub hint: &'static str,
+    /// The units that are offered for a bare number, the smallest first. All values are in the
+    /// first one.
+    pub units: &'static [&'static str],
+    /// Returns feedback for `(guess, true value)`. The page appends the true value.
+    pub judge: fn(f64, f64) -> String,
+    /// Returns overall feedback on a lesson's `(guess, true value)` pairs, or `None` if there are
+    /// too few.
+    pub sum: fn(&[(f64, f64)]) -> Option<String>,
 }
 
 /// Charts that take longer than a frame to compute.

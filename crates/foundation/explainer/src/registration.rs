@@ -4,25 +4,43 @@
 
 use crate::faults::Planner;
 use crate::listing::Listing;
-use crate::{Guess, Import, Lesson, Meta, Player, SettingSpec};
+use crate::{Guess, Import, Meta, PlainPlayer, Player, SettingSpec};
 use link::{Complaint, Link};
 
 /// The result of opening a link: the simulation, and a complaint for each rejected URL parameter.
 pub type Opened = (Box<dyn Player>, Vec<Complaint>);
+/// The same without the topic's [extras](crate::player).
+pub type PlainOpened = (Box<dyn PlainPlayer>, Vec<Complaint>);
 
 /// A link whose run is being computed. The page does that in small steps, so that it stays
 /// responsive and can show the progress.
-pub trait Opening {
+pub trait PlainOpening {
     /// Computes a little of the run. Returns `false` when it is complete.
     fn step(&mut self) -> bool;
     /// From 0 to 1.
     fn progress(&self) -> f64;
     /// Computes what is left.
+    fn finish_plain(self: Box<Self>) -> PlainOpened;
+}
+
+/// The same for a run with its topic's extras.
+pub trait Opening: PlainOpening {
+    /// Computes what is left.
     fn finish(self: Box<Self>) -> Opened;
 }
 
-/// The least that is needed to open and show a topic, which is all that an embedded figure
+/// The least that is needed to open and show a topic, which is all that a plain embedded figure
 /// downloads.
+pub struct PlainEntry {
+    /// Its long texts are empty: `claim`, `sources`, `simplified` and `agreement`.
+    pub meta: &'static Meta,
+    /// The topic's settings.
+    pub schema: &'static [SettingSpec],
+    /// Begins to compute the run that a link describes.
+    pub begin: fn(&Link) -> Box<dyn PlainOpening>,
+}
+
+/// A topic with its [extras](crate::player).
 #[derive(Clone, Copy)]
 pub struct Entry {
     pub meta: &'static Meta,
@@ -32,7 +50,8 @@ pub struct Entry {
     pub open: fn(&Link) -> Opened,
     /// Like `open`, in steps.
     pub begin: fn(&Link) -> Box<dyn Opening>,
-    pub lessons: fn() -> &'static [Lesson],
+    /// See `Calculator::guess`.
+    pub guess: fn() -> Option<&'static Guess>,
 }
 
 /// Everything about a topic, for native programs and tests. The page loads these things one by one.
@@ -40,14 +59,12 @@ pub struct Registration {
     pub entry: &'static Entry,
     pub listing: Listing,
     pub imports: &'static [Import],
-    /// See `Explainer::GUESS`.
-    pub guess: Option<&'static Guess>,
     /// Set if the topic supports the search for failures.
     pub faults: Option<Planner>,
 }
 
 /// Makes a world that implements `Explainer` the topic of its crate. It defines `Registered`,
-/// `ENTRY` and `REGISTRATION`.
+/// `PLAIN_ENTRY`, `ENTRY` and `REGISTRATION`.
 #[macro_export]
 macro_rules! register {
     ($explainer:ty, $listing:expr) => {
@@ -55,12 +72,12 @@ macro_rules! register {
     };
     ($explainer:ty, $listing:expr, faults: $faults:expr) => {
         pub type Registered = $explainer;
+        pub static PLAIN_ENTRY: $crate::PlainEntry = $crate::session::plain_entry::<Registered>();
         pub static ENTRY: $crate::Entry = $crate::session::entry::<Registered>();
         pub static REGISTRATION: $crate::Registration = $crate::Registration {
             entry: &ENTRY,
             listing: $listing,
             imports: <<Registered as $crate::Simulation>::Data as $crate::OwnData>::IMPORTS,
-            guess: <Registered as $crate::Explainer>::GUESS,
             faults: $faults,
         };
     };

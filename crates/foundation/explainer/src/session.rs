@@ -11,27 +11,24 @@
 //! | `replay` | simulates the run to its end |
 //! | `checkpoints` | keeps copies of the world, within a memory limit |
 //! | `experiment` | decides which actions still apply after a change of settings |
-//! | `version` | saves and restores the input, for undo |
-//! | `player`, `workbench`, `lists` | implement `Player`, the page's interface |
+//! | `plain`, `extras` | implement `PlainPlayer` and `Player`, the page's interfaces |
 
 mod change;
 mod checkpoints;
 mod experiment;
-mod lists;
+mod extras;
 mod opening;
-mod player;
+mod plain;
 mod replay;
-mod version;
-mod workbench;
+
+pub use extras::entry;
 
 use self::checkpoints::Checkpoints;
+use self::extras::AsPlayer;
 use self::opening::SessionOpening;
-use crate::algorithm::Stop;
-use crate::extras::early_meta;
-use crate::lesson::library;
-use crate::player::SubjectAccess;
+use crate::player::Stop;
 use crate::settings::SettingKey;
-use crate::{Entry, Explainer, Opening, Overlay, OwnData, SettingsSchema};
+use crate::{Explainer, Meta, Overlay, OwnData, PlainEntry, SettingsSchema};
 use draw::scene::Subject;
 use link::{Complaint, Link};
 use sim::history::History;
@@ -82,17 +79,23 @@ pub struct Session<E: Explainer> {
     view_cache: E::ViewCache,
     /// The change that is being computed. Until it is complete, `now` and `world` are the old ones.
     pending: Option<change::Pending<E>>,
+    /// `None` without the topic's extras.
+    as_player: Option<&'static AsPlayer<E>>,
 }
 
-/// The type-erased entry points of a topic, for `register!`.
-pub const fn entry<E: Explainer>() -> Entry {
-    Entry {
-        meta: early_meta::<E>(),
+/// The type-erased entry point of a topic without its extras, for `register!`.
+pub const fn plain_entry<E: Explainer>() -> PlainEntry {
+    PlainEntry {
+        meta: short_meta::<E>(),
         schema: E::Settings::SCHEMA,
-        open: |link| begin::<E>(link).finish(),
-        begin: begin::<E>,
-        lessons: library::of::<E>,
+        begin: |link| Box::new(SessionOpening::<E>::new(link, E::Data::default(), None)),
     }
+}
+
+/// See `PlainEntry::meta`.
+const fn short_meta<E: Explainer>() -> &'static Meta {
+    // The `const` block makes the value static, and keeps the omitted texts out of the module.
+    const { &Meta { claim: "", sources: &[], simplified: &[], agreement: "", ..E::META } }
 }
 
 /// Whether the user has supplied any data, whether or not it fits into a link.
@@ -116,21 +119,22 @@ fn setting_at<E: Explainer>(index: usize) -> Option<<E::Settings as SettingsSche
     <E::Settings as SettingsSchema>::Setting::ALL.get(index).copied()
 }
 
-fn begin<E: Explainer>(link: &Link) -> Box<dyn Opening> {
-    Box::new(SessionOpening::<E>::new(link, E::Data::default()))
-}
-
 impl<E: Explainer> Session<E> {
     /// Computes the run of a link. Also returns a complaint for each part of the link that was
     /// rejected.
     pub fn open(link: &Link) -> (Self, Vec<Complaint>) {
-        SessionOpening::new(link, E::Data::default()).into_session()
+        Self::begin_with_extras(link).into_session()
     }
 
     /// Whether `subject` exists now or at any checkpoint. A message, for instance, exists for only
     /// part of the run.
     fn ever_has(&self, subject: Subject) -> bool {
-        self.name_at_any_time(subject).is_some()
+        self.worlds().any(|world| world.name(subject).is_some())
+    }
+
+    /// The worlds of all checkpoints, and the present one.
+    fn worlds(&self) -> impl Iterator<Item = &E> {
+        self.checkpoints.iter().map(|checkpoint| &checkpoint.world).chain([&self.world])
     }
 
     /// Starts over with these actions, which belong to the current settings.

@@ -1,6 +1,6 @@
 //! The link parameters that describe a custom figure: a simulation that an author embeds with a
 //! caption, controls and readouts of their own choice. This module only names the keys.
-//! `explainer::figure` reads their values.
+//! `teaching::figure` reads their values.
 
 use super::Link;
 

@@ -9,12 +9,12 @@
 use crate::exercise::{Exercise, Key, Template};
 use crate::formatting;
 use crate::formula::{self, Names};
-use explainer::lesson::draft::LineError;
-use explainer::lesson::properties::key_and_rest;
-use explainer::prose::with_unit;
 use explainer::{Check, Player, Readout, Verdict};
 use sim::decimal;
 use sim::random::{Stream, stream};
+use teaching::lesson::draft::LineError;
+use teaching::lesson::properties::key_and_rest;
+use teaching::prose::with_unit;
 
 const MOST_DRAWS: usize = 1_000;
 const MOST_IN_RANGE: f64 = 1_000.0;

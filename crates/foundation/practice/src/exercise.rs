@@ -1,7 +1,7 @@
 //! An exercise as its file has it, before any number is drawn.
 
-use explainer::StepName;
-use explainer::lesson::draft::LineError;
+use teaching::StepName;
+use teaching::lesson::draft::LineError;
 
 /// An exercise that takes at most this many seconds needs no paper.
 const QUICK_SECONDS: u32 = 20;

@@ -6,14 +6,14 @@ use crate::exercise::Key;
 use crate::typed::{self, Reading};
 use crate::{Answer, Exercise, QuestionKind, Variant, remember};
 use draw::scene::Shape;
-use explainer::fact::reveals_answer;
-use explainer::lesson::Outline;
-use explainer::lesson::draft::LineError;
-use explainer::prose::{self, Piece, pieces};
-use explainer::snapshots::Screen;
 use explainer::{Entry, Player};
 use quantity::{Number, Separators};
 use std::collections::{BTreeMap, BTreeSet};
+use teaching::fact::reveals_answer;
+use teaching::lesson::Outline;
+use teaching::lesson::draft::LineError;
+use teaching::prose::{self, Piece, pieces};
+use teaching::snapshots::Screen;
 
 pub const SEEDS: u64 = 60;
 /// Always giving one answer, or always copying one number, may succeed in at most this share of the
@@ -224,7 +224,7 @@ fn answer_at_start(variant: &Variant, text: &str) -> Option<Answer> {
 /// What we ask of our own exercises besides: they are complete and short, and cover the article's
 /// things to remember.
 pub fn faults_of_topic(exercises: &[Exercise], entry: &Entry) -> Vec<String> {
-    let outline = Outline::of((entry.lessons)());
+    let outline = Outline::of(teaching::lessons_of(entry));
     let takeaways: Vec<_> = outline.main.iter().flat_map(remember::takeaways).collect();
 
     let mut all = Vec::new();

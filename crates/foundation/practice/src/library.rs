@@ -2,7 +2,7 @@
 //! the exercises of all topics.
 
 use crate::{Exercise, Origin, markdown};
-use explainer::lesson::{FileError, library, slug_of};
+use teaching::lesson::{FileError, library, slug_of};
 
 /// The exercises in a text that `bundle` has made, or in several such texts one after another.
 pub fn read(bundle: &str) -> Result<Vec<Exercise>, FileError> {

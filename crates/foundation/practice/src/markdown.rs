@@ -3,11 +3,11 @@
 //! the explanation. An error is a line number and a message.
 
 use crate::exercise::{Exercise, Key, Origin, Template};
-use explainer::StepName;
-use explainer::lesson::draft::LineError;
-use explainer::lesson::lines::{Line, Lines, lines_of, mark_code};
-use explainer::lesson::{is_wrapped, quotation};
 use sim::SECOND;
+use teaching::StepName;
+use teaching::lesson::draft::LineError;
+use teaching::lesson::lines::{Line, Lines, lines_of, mark_code};
+use teaching::lesson::{is_wrapped, quotation};
 
 const FORMAT: u32 = 1;
 const MOST_BYTES: usize = 8_000;

@@ -1,7 +1,7 @@
 //! A lesson's takeaways: each paragraph or list item under its heading “What to remember”.
 
-use explainer::Lesson;
-use explainer::prose::blocks::{Block, blocks};
+use teaching::Lesson;
+use teaching::prose::blocks::{Block, blocks};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Takeaway {

@@ -4,10 +4,11 @@
 use crate::bindings::{Bindings, Style};
 use crate::exercise::{Exercise, Key};
 use draw::scene::Scene;
-use explainer::lesson::draft::{DraftStep, LineError};
-use explainer::lesson::{Attempt, properties};
-use explainer::snapshots::Screen;
-use explainer::{Entry, Parts, Picture, Player, View, handout, revision};
+use explainer::{Entry, Parts, PlainPlayer, Player, View, revision};
+use teaching::lesson::draft::{DraftStep, LineError};
+use teaching::lesson::{Attempt, properties};
+use teaching::snapshots::Screen;
+use teaching::{Picture, handout};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Run {
@@ -98,7 +99,7 @@ impl Run {
         Ok(player)
     }
 
-    pub fn parts(&self, player: &dyn Player) -> Parts {
+    pub fn parts(&self, player: &dyn PlainPlayer) -> Parts {
         Parts::named(player.parts(), &self.parts.iter().map(String::as_str).collect::<Vec<_>>())
     }
 

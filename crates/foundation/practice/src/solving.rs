@@ -9,9 +9,9 @@ use crate::exercise::{Exercise, Key, Template};
 use crate::variant::with_unit;
 use crate::{Answer, Candidate, QuestionKind, Run, Variant, formatting};
 use explainer::Entry;
-use explainer::lesson::draft::LineError;
-use explainer::lesson::properties::key_and_rest;
 use sim::random::stream;
+use teaching::lesson::draft::LineError;
+use teaching::lesson::properties::key_and_rest;
 
 /// The most values that are tried. Each takes a simulation.
 const MOST_TRIED: usize = 24;

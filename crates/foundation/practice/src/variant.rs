@@ -3,7 +3,7 @@
 use crate::formula::is_equal;
 use crate::{Run, formatting};
 use explainer::Readout;
-use explainer::prose::{Piece, pieces, plain};
+use teaching::prose::{Piece, pieces, plain};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Variant {

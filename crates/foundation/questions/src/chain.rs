@@ -1,6 +1,6 @@
 //! Computes one run after another as a single `Opening`, which the page can interrupt at any step.
 
-use explainer::{Entry, Opened, Opening};
+use explainer::{Entry, Opened, Opening, PlainOpened, PlainOpening};
 use link::Link;
 
 type Next = Box<dyn FnOnce(Opened) -> Box<dyn Opening>>;
@@ -26,7 +26,7 @@ struct Chain {
     next: Option<Next>,
 }
 
-impl Opening for Chain {
+impl PlainOpening for Chain {
     fn step(&mut self) -> bool {
         if self.current.as_mut().is_some_and(|current| current.step()) {
             return true;
@@ -40,6 +40,13 @@ impl Opening for Chain {
         self.current.as_ref().map_or(0.0, |current| current.progress())
     }
 
+    fn finish_plain(self: Box<Self>) -> PlainOpened {
+        let (run, complaints) = self.finish();
+        (run, complaints)
+    }
+}
+
+impl Opening for Chain {
     fn finish(mut self: Box<Self>) -> Opened {
         while self.step() {}
         match self.current {
@@ -51,7 +58,7 @@ impl Opening for Chain {
 
 struct Ready(Opened);
 
-impl Opening for Ready {
+impl PlainOpening for Ready {
     fn step(&mut self) -> bool {
         false
     }
@@ -60,6 +67,13 @@ impl Opening for Ready {
         1.0
     }
 
+    fn finish_plain(self: Box<Self>) -> PlainOpened {
+        let (run, complaints) = self.finish();
+        (run, complaints)
+    }
+}
+
+impl Opening for Ready {
     fn finish(self: Box<Self>) -> Opened {
         self.0
     }

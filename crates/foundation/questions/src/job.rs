@@ -7,8 +7,9 @@
 use crate::roles;
 use explainer::settings::SAMPLE_KEY;
 use explainer::sweep::Samples;
-use explainer::{Entry, KeyResult, Opening, Player, Readout, ending, handout};
+use explainer::{Entry, KeyResult, Opening, Player, Readout};
 use link::Link;
+use teaching::{ending, handout};
 
 /// One readout of one link.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]

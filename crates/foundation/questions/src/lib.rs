@@ -49,10 +49,10 @@ pub use story::{Story, TimedAction};
 pub use telling::begin_recast;
 pub use unit::Unit;
 
-use explainer::lesson::{archive, library};
-use explainer::{Entry, Parts, Player};
+use explainer::{Entry, Parts, PlainPlayer};
 use link::Link;
 use std::sync::{Mutex, PoisonError};
+use teaching::lesson::{archive, library};
 
 /// The most actions and settings of a question, and the most results in a chart.
 pub const MOST_ITEMS: usize = 3;
@@ -184,7 +184,7 @@ pub fn charts(questions: &[Question]) -> impl Iterator<Item = (String, &Question
 }
 
 impl Question {
-    pub fn parts_in(&self, run: &dyn Player) -> Parts {
+    pub fn parts_in(&self, run: &dyn PlainPlayer) -> Parts {
         self.parts.as_ref().map_or(run.first_parts(), |keys| Parts::named(run.parts(), keys))
     }
 

@@ -13,8 +13,8 @@
 use crate::{
     Action, Level, MOST_ITEMS, Metric, Nature, Question, Setting, Shape, Story, Unit, Workload,
 };
-use explainer::lesson::draft::LineError;
 use link::Link;
+use teaching::lesson::draft::LineError;
 
 const USUAL_RUNS: usize = 5;
 const MOST_RUNS: usize = 200;

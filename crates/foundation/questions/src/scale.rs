@@ -2,10 +2,10 @@
 //! never interpolated. Each value is a *stop*, and the *dot* marks the stop that the picture shows.
 
 use crate::{Question, Setting, set_part, wording};
-use explainer::lesson::{Control, SheetNumber};
 use explainer::words::capitalised;
 use explainer::{Kind, Player, SettingSpec};
 use link::Link;
+use teaching::lesson::{Control, SheetNumber};
 
 /// About how many of a sheet's own slider values are kept.
 const SHEET_STOPS: usize = 9;

@@ -2,10 +2,11 @@
 
 use crate::{Plan, Question, Scale, Setting, roles};
 use draw::scene::Scene;
-use explainer::snapshots::Screen;
-use explainer::{Entry, Player, View, handout};
+use explainer::{Entry, Player, View};
 use link::Link;
 use sim::Micros;
+use teaching::handout;
+use teaching::snapshots::Screen;
 
 /// Explore's picture in windows of 1280 × 720 and 390 × 844 px.
 pub const DESK: Screen = Screen { width: 850.0, height: 470.0, ..Screen::EXPLORE };

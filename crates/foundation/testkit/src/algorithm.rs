@@ -4,10 +4,10 @@
 use crate::files;
 use crate::screen::assert_none;
 use crate::steps::{LessonStep, steps};
-use explainer::algorithm::{Cursor, LineStatus, Rules, Stop, Walkthrough, listing};
-use explainer::lesson::{StepRun, own};
 use explainer::{Player, Registration};
 use sim::trace::Recording;
+use teaching::algorithm::{Cursor, LineStatus, Rules, Stop, Walkthrough, listing};
+use teaching::lesson::{StepRun, own};
 
 /// A longer line would wrap beside the picture in a window of 1280 × 720.
 const MOST_LETTERS: usize = 60;

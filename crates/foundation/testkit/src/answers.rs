@@ -2,9 +2,9 @@
 //! whenever it is pressed, and the run has results to compare.
 
 use crate::tier;
-use explainer::snapshots::{Screen, first_view};
 use explainer::{Ranked, Registration, View};
 use questions::review::answers_soon;
+use teaching::snapshots::{Screen, first_view};
 
 pub fn every_button_of_the_first_view_soon_changes_the_picture(topic: &Registration) {
     let mut run = first_view(topic.entry);

@@ -6,11 +6,12 @@
 use crate::screen::{assert_none, extremes, fault};
 use crate::steps::{LessonStep, steps};
 use draw::svg::svg;
-use explainer::lesson::alternatives::cell_text;
-use explainer::lesson::{Attempt, Input, Outline, Variation, timing};
-use explainer::prose::{self, Piece, blocks::blocks};
-use explainer::snapshots::{self, Screen};
-use explainer::{Player, Registration, View, handout};
+use explainer::{Player, Registration, View};
+use teaching::handout;
+use teaching::lesson::alternatives::cell_text;
+use teaching::lesson::{Attempt, Input, Outline, Variation, timing};
+use teaching::prose::{self, Piece, blocks::blocks};
+use teaching::snapshots::{self, Screen};
 
 const MOST_MINUTES: u32 = 15;
 const MOST_FIGURES: usize = 15;
@@ -47,7 +48,7 @@ pub fn the_first_screen_has_three_sentences_and_one_thing_to_press(topic: &Regis
         let place = &at.place;
         let step = at.step;
         assert!(
-            Outline::of((topic.entry.lessons)()).in_short.is_some(),
+            Outline::of(teaching::lessons_of(topic.entry)).in_short.is_some(),
             "{place}: this must be the last lesson"
         );
         assert!(
@@ -78,7 +79,7 @@ pub fn the_first_screen_has_three_sentences_and_one_thing_to_press(topic: &Regis
 
 /// This holds for each topic that has a lesson “In short”.
 pub fn the_main_way_is_short(topic: &Registration) {
-    let outline = Outline::of((topic.entry.lessons)());
+    let outline = Outline::of(teaching::lessons_of(topic.entry));
     let pace = topic.entry.meta.pace;
     if outline.in_short.is_some() {
         let seconds = timing::main_way_seconds(outline, pace);
@@ -96,7 +97,7 @@ pub fn the_main_way_is_short(topic: &Registration) {
 }
 
 pub fn a_chapter_has_a_figure_and_at_most_one_guess(topic: &Registration) {
-    for lesson in (topic.entry.lessons)() {
+    for lesson in teaching::lessons_of(topic.entry) {
         assert!(
             !lesson.article_steps().is_empty(),
             "{}: the article skips every step",

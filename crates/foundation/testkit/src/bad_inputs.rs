@@ -104,7 +104,7 @@ fn answer(topic: &Registration, kind: &str, input: &str) -> Vec<String> {
         }
         ["text"] => calculator_messages(&mut *open(), &text),
         ["guess"] => {
-            let steps = (topic.entry.lessons)().iter().flat_map(|lesson| lesson.steps);
+            let steps = teaching::lessons_of(topic.entry).iter().flat_map(|lesson| lesson.steps);
             let ask = steps
                 .filter_map(|step| step.ask.as_ref())
                 .find(|ask| ask.guess.is_some())

@@ -3,10 +3,10 @@
 use crate::screen::assert_none;
 use crate::{files, tier};
 use explainer::Registration;
-use explainer::lesson::{archive, library};
 use questions::review::Review;
 use questions::{Question, strip};
 use std::collections::BTreeSet;
+use teaching::lesson::{archive, library};
 
 /// The questions and charts that links and figures may name, one in each line. The list only grows.
 const RELEASED: &str = "tests/released_questions.txt";

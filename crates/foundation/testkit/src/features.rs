@@ -4,7 +4,7 @@
 use crate::files;
 use crate::steps::open;
 use explainer::Registration;
-use explainer::snapshots::first_view;
+use teaching::snapshots::first_view;
 
 /// The topic's features, in alphabetical order.
 pub fn of(topic: &Registration) -> Vec<&'static str> {

@@ -5,14 +5,14 @@ use crate::tier;
 use draw::svg::svg;
 use draw::theme::Theme;
 use explainer::Registration;
-use explainer::handout::{self, CorrectAnswer};
-use explainer::lesson::{Depth, Outline, library};
-use explainer::prose::{
+use explainer::{Parts, Player, RelatedLink, View};
+use link::Link;
+use teaching::handout::{self, CorrectAnswer};
+use teaching::lesson::{Depth, Outline, library};
+use teaching::prose::{
     self,
     blocks::{Block, blocks},
 };
-use explainer::{Parts, Player, RelatedLink, View};
-use link::Link;
 
 /// This includes that each task is unsolved at first, and that its solution solves it.
 pub fn no_lesson_has_a_mistake(topic: &Registration) {
@@ -111,7 +111,7 @@ pub fn descriptions_follow_the_run(topic: &Registration) {
     let entry = topic.entry;
     let slug = entry.meta.slug;
     let mut changes = false;
-    for step in (entry.lessons)().iter().flat_map(|lesson| lesson.steps) {
+    for step in teaching::lessons_of(entry).iter().flat_map(|lesson| lesson.steps) {
         let (mut player, _) = open(topic, step.state);
         let first = player.describe();
         let begun = player.now();
@@ -133,7 +133,7 @@ pub fn descriptions_follow_the_run(topic: &Registration) {
 /// its question.
 pub fn every_step_can_be_printed(topic: &Registration) {
     let entry = topic.entry;
-    for lesson in tier::sample((entry.lessons)()) {
+    for lesson in tier::sample(teaching::lessons_of(entry)) {
         let sheets = handout::lesson(entry, lesson, handout::Room { width: 480.0, height: 380.0 });
         assert_eq!(sheets.len(), lesson.steps.len());
         for (sheet, step) in sheets.iter().zip(lesson.steps) {
@@ -252,10 +252,10 @@ fn bare_unit(word: &str) -> &str {
 
 pub fn every_lesson_has_four_to_nine_steps_and_a_question(topic: &Registration) {
     let entry = topic.entry;
-    let outline = Outline::of((entry.lessons)());
+    let outline = Outline::of(teaching::lessons_of(entry));
     for lesson in outline.chapters() {
         // This chapter is a reference, with one step for each algorithm.
-        if lesson.slug == explainer::algorithm::CHAPTER {
+        if lesson.slug == teaching::algorithm::CHAPTER {
             assert!(lesson.steps.iter().all(|step| step.rules().is_some()), "a step has no rules");
             continue;
         }
@@ -420,7 +420,7 @@ pub fn acting_in_the_past_keeps_the_other_branch(topic: &Registration) {
     player.seek(2 * second);
     player.act(&action).expect("offered");
     assert_eq!(player.branches().len(), 2);
-    player.switch_branch(0);
+    player.apply(Change::Branch(0)).unwrap();
     player.seek(9 * second);
     assert_eq!(player.digest(), before);
     assert_eq!(player.branches().iter().filter(|branch| branch.current).count(), 1);

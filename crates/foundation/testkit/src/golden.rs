@@ -4,11 +4,11 @@
 use crate::files;
 use draw::scene::Shape;
 use explainer::Registration;
-use explainer::lesson::Outline;
-use explainer::snapshots::{self, Snapshot};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
+use teaching::lesson::Outline;
+use teaching::snapshots::{self, Snapshot};
 
 const LIST: &str = "tests/golden/pictures.txt";
 /// `cargo xtask sheet` sets this variable to a folder. The test then draws all pictures there, and
@@ -38,7 +38,7 @@ fn snapshot_lines(snapshot: &Snapshot) -> String {
 /// Whether a snapshot is stored as SVG too. Those are the ends of the first chapter and of the last
 /// one, on a desk and on a phone.
 fn is_kept_whole(topic: &Registration, snapshot: &Snapshot) -> bool {
-    let lessons = (topic.entry.lessons)();
+    let lessons = teaching::lessons_of(topic.entry);
     lessons.first().into_iter().chain(Outline::of(lessons).chapters().last()).any(|lesson| {
         let name = |screen| format!("{}.{}-{screen}", lesson.slug, lesson.highest_name());
         ["desk", "phone"].map(name).contains(&snapshot.name)

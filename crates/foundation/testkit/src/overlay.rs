@@ -4,10 +4,11 @@
 use crate::steps::steps;
 use draw::scene::{Scene, Shape};
 use explainer::overlay::{self, NOTE_KEY, PLAIN, THINGS_KEY, names_key, note_of};
-use explainer::snapshots::Screen;
-use explainer::{NameGroup, Parts, Player, Registration, ShortNames, Verdict, View, prose};
+use explainer::{NameGroup, Parts, Player, Registration, ShortNames, Verdict, View};
 use link::Link;
 use std::collections::BTreeMap;
+use teaching::prose;
+use teaching::snapshots::Screen;
 
 const SCREENS: [Screen; 2] =
     [Screen::ARTICLE_PHONE, Screen { width: Screen::EXPLORE.width, ..Screen::ARTICLE }];
@@ -48,7 +49,7 @@ pub fn own_names_replace_ours_and_change_no_result(topic: &Registration) {
     let first = open_with(topic, &first_link, &[]);
     // Each run to try: its name, link, moment and optional layers.
     let mut runs = vec![("explore".to_string(), first_link, first.end() / 2, first.first_parts())];
-    let main_lesson = (topic.entry.lessons)().first().map(|lesson| lesson.slug);
+    let main_lesson = teaching::lessons_of(topic.entry).first().map(|lesson| lesson.slug);
     for at in steps(topic).filter(|at| Some(at.lesson.slug) == main_lesson) {
         let place = at.name();
         runs.push((

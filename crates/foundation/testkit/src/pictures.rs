@@ -10,9 +10,9 @@ use crate::steps::{LessonStep, steps};
 use crate::tier;
 use draw::legible::obstructed_texts;
 use draw::scene::Scene;
-use explainer::snapshots::{self, Screen};
 use explainer::{Parts, Registration, View};
 use std::collections::BTreeMap;
+use teaching::snapshots::{self, Screen};
 
 const EXPLORE_SCREENS: [Screen; 3] = [Screen::EXPLORE_PHONE, Screen::POST, Screen::EXPLORE];
 /// At how many moments a step's run is looked at, with its start and its end.

@@ -36,7 +36,7 @@ fn reference(topic: &Registration) -> String {
     let mut text = format!("# {}\n\n*{}* {}\n\n", meta.title, meta.question, meta.claim);
     text += &format!("Its links begin with `#/{}?`. This page is written by `", meta.slug);
     text += &format!("{}`.\n", files::update_command(topic, "reference"));
-    let lessons = (topic.entry.lessons)().iter().map(|lesson| {
+    let lessons = teaching::lessons_of(topic.entry).iter().map(|lesson| {
         let title = format!("[{}](lessons/{})", lesson.title, lesson.file);
         let link = code(&format!("lesson={}.{}", lesson.slug, lesson.first_step()));
         let names: Vec<_> = lesson.steps.iter().map(|step| step.name.to_string()).collect();

@@ -1,8 +1,8 @@
 //! Helpers for a topic's own tests, which open a link and look at its run.
 
 use draw::scene::Shape;
-use explainer::snapshots::Screen;
 use explainer::{Parts, Player, Registration, Verdict, View};
+use teaching::snapshots::Screen;
 
 /// Opens a link, given without `#/`, and seeks to its timestamp, or to the end of the run if it has
 /// none.

@@ -5,11 +5,12 @@ use crate::steps::{LessonStep, is_inside, overlap, steps};
 use crate::tier;
 use draw::scene::{Scene, Shape};
 use explainer::Registration;
-use explainer::fact::{evidence, reveals_answer};
-use explainer::lesson::{Attempt, Control, Input};
-use explainer::snapshots::{self, Screen};
-use explainer::{Gutters, Parts, Player, SettingSpec, View, prose};
+use explainer::{Gutters, Parts, Player, SettingSpec, View};
 use std::collections::BTreeSet;
+use teaching::fact::{evidence, reveals_answer};
+use teaching::lesson::{Attempt, Control, Input};
+use teaching::prose;
+use teaching::snapshots::{self, Screen};
 
 pub(crate) fn assert_none(wrong: Vec<String>) {
     assert!(wrong.is_empty(), "{} faults:\n{}", wrong.len(), wrong.join("\n"));
@@ -62,7 +63,7 @@ pub(crate) fn extremes(at: &LessonStep, control: &Control) -> Vec<Attempt> {
         }
         Ok(Input::SheetNumber { name }) => {
             let run = at.begun();
-            let Ok(number) = explainer::lesson::SheetNumber::find(&*run, name) else {
+            let Ok(number) = teaching::lesson::SheetNumber::find(&*run, name) else {
                 return Vec::new();
             };
             [0, number.values.len() - 1]

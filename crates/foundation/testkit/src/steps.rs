@@ -1,9 +1,10 @@
 //! What the invariants share: the steps of a topic's lessons, and the rules for a legible picture.
 
 use draw::scene::{Scene, Shape};
-use explainer::lesson::{Outline, archive};
-use explainer::{Entry, Lesson, Parts, Player, Registration, Step, View, handout};
+use explainer::{Entry, Parts, Player, Registration, View};
 use link::Complaint;
+use teaching::lesson::{Outline, archive};
+use teaching::{Lesson, Step, handout};
 
 pub fn open(topic: &Registration, query: &str) -> (Box<dyn Player>, Vec<Complaint>) {
     let (link, mut bad) = link::parse(&format!("#/{}?{query}", topic.entry.meta.slug));
@@ -30,7 +31,7 @@ impl LessonStep {
     }
     /// Whether the step is in a main chapter of an essay.
     pub fn is_in_essay(&self) -> bool {
-        let outline = Outline::of((self.entry.lessons)());
+        let outline = Outline::of(teaching::lessons_of(self.entry));
         let is_main = outline.main.iter().any(|lesson| lesson.slug == self.lesson.slug);
         self.is_live && is_main && outline.is_essay()
     }
@@ -52,7 +53,8 @@ impl LessonStep {
 pub fn steps(topic: &Registration) -> impl Iterator<Item = LessonStep> {
     let entry = topic.entry;
     archive::with_live_lessons(entry).into_iter().flat_map(move |lesson| {
-        let is_lesson_live = (entry.lessons)().iter().any(|live| live.slug == lesson.slug);
+        let is_lesson_live =
+            teaching::lessons_of(entry).iter().any(|live| live.slug == lesson.slug);
         lesson.steps_by_name().into_iter().map(move |step| {
             let is_live = is_lesson_live && lesson.live_step(step.name).is_some();
             let folder = if is_live { "lessons" } else { archive::FOLDER };

@@ -8,6 +8,7 @@ use crate::{steps, tier};
 use draw::motion::lerp;
 use draw::scene::Scene;
 use explainer::Registration;
+use explainer::player::Change;
 use explainer::{
     Assignment, Drag, Drawn, Entry, Gesture, Kind, Measured, Player, SettingSpec, Verdict, View,
 };
@@ -292,7 +293,7 @@ fn step(
         }
         80..=81 => {
             let count = player.branches().len() as u32;
-            player.switch_branch(random.below(count + 1) as usize);
+            player.apply(Change::Branch(random.below(count + 1) as usize)).unwrap();
         }
         82..=84 if player.schema().is_empty() => {}
         82..=84 => {
@@ -300,7 +301,7 @@ fn step(
             let to = value(random, &player.schema()[i], wild);
             player.set_setting(i, to);
         }
-        85 => player.set_seed(random.next_u64()),
+        85 => player.apply(Change::Seed(random.next_u64())).unwrap(),
         86 => player.set_follow(pick_subject(&**player, random)),
         87..=90 => assert_link_opens_same_run(entry, &**player),
         91 => compare(&**player, random),
@@ -308,7 +309,7 @@ fn step(
         96..=97 => type_text(&mut **player, random),
         98 => load_example(topic, &mut **player, random),
         _ => match random.below(4) {
-            0 => player.reset(),
+            0 => player.apply(Change::Reset).unwrap(),
             _ => player.seek(end),
         },
     }

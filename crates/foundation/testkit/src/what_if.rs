@@ -3,8 +3,8 @@
 
 use crate::tier;
 use explainer::player::Change;
-use explainer::snapshots::first_view;
 use explainer::{Kind, Player, Registration};
+use teaching::snapshots::first_view;
 
 /// Moves a slider there and back. Returns whether all actions that it does not contradict were
 /// impossible there.

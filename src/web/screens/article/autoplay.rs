@@ -8,10 +8,10 @@ use crate::web::dom::observers::{in_window, on_screen};
 use crate::web::dom::owned::effect;
 use crate::web::dom::signal::State;
 use crate::web::state::{PageContext, PageState};
-use explainer::Step;
-use explainer::lesson::timing;
 use leptos::prelude::*;
 use std::rc::Rc;
+use teaching::Step;
+use teaching::lesson::timing;
 
 /// A figure is in view if its middle is in the viewport, shrunk by this CSS margin.
 const IN_VIEW: &str = "-8% 0px -18%";

@@ -10,9 +10,9 @@ use crate::web::dom::bind::Bound;
 use crate::web::dom::signal::State;
 use crate::web::state::progress::{note_finished, read_progress};
 use crate::web::widgets::courses::{CourseLesson, LessonLink, LessonThumbnail};
-use explainer::Lesson;
 use leptos::ev;
 use leptos::prelude::*;
+use teaching::Lesson;
 
 #[derive(Clone, Copy)]
 pub struct Chapter {

@@ -26,11 +26,12 @@ use crate::web::widgets::notes::Notes;
 use crate::web::widgets::run_marks::{self, MarkAnnouncer};
 use crate::web::widgets::stage::{Diagram, Stage};
 use crate::web::widgets::{algorithm, alternatives, controls, keys, transport, words};
-use explainer::lesson::{Attempt, Variation};
-use explainer::{Entry, Picture, Step};
+use explainer::Entry;
 use leptos::ev;
 use leptos::prelude::*;
 use std::rc::Rc;
+use teaching::lesson::{Attempt, Variation};
+use teaching::{Picture, Step};
 
 /// A figure is simulated while it is within this CSS margin around the viewport.
 const NEAR: &str = "60% 0px";

@@ -27,13 +27,14 @@ use crate::web::tools::dialogs::Dialogs;
 use crate::web::widgets::courses::ReadersCourse;
 use crate::web::widgets::{terms, top_bar};
 use chapter::Chapter;
-use explainer::lesson::archive;
-use explainer::{Entry, StepName};
+use explainer::Entry;
 use figure::{Article, Figure, Spot, WithRun};
 use leptos::ev;
 use leptos::prelude::*;
 use menu::MenuLines;
 use std::rc::Rc;
+use teaching::StepName;
+use teaching::lesson::archive;
 use wasm_split_helpers::{SplitLoaderError, wasm_split};
 
 /// A CSS margin that shrinks the viewport to a thin band, 40% from its top. Whatever crosses this

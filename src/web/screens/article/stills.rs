@@ -11,10 +11,11 @@ use crate::web::dom::{browser, markup, site};
 use crate::web::state::Place;
 use draw::svg::svg;
 use draw::theme::Theme;
-use explainer::snapshots::{self, Screen};
-use explainer::{Entry, description, handout};
+use explainer::Entry;
 use leptos::ev;
 use leptos::prelude::window;
+use teaching::snapshots::{self, Screen};
+use teaching::{description, handout};
 
 /// How long a figure on the screen may stay empty.
 const PATIENCE_MS: u32 = 150;

@@ -9,11 +9,12 @@ use crate::web::tools::slide_export::{SlideDownloads, Source};
 use crate::web::widgets::notes::Notes;
 use crate::web::widgets::qr::{self, QrPicture};
 use crate::web::widgets::words::language_of;
-use explainer::handout::{self, Question, Room, Sheet};
-use explainer::lesson::{Control, Input, StepKind};
-use explainer::{Entry, Lesson, Meta, Step, prose};
+use explainer::{Entry, Meta};
 use leptos::prelude::*;
 use std::rc::Rc;
+use teaching::handout::{self, Question, Room, Sheet};
+use teaching::lesson::{Control, Input, StepKind};
+use teaching::{Lesson, Step, prose};
 
 /// The room for a picture, in CSS pixels. Pictures are printed a little smaller than on the screen:
 /// text of 13 px becomes 8 pt.

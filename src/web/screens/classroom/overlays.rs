@@ -93,7 +93,7 @@ fn MomentCode() -> impl IntoView {
     // With a teacher's own lesson in it, the link would be too long for a code. So it has only the
     // run.
     let mut link = use_page().link();
-    if explainer::lesson::own::take_text(&mut link).is_some() {
+    if teaching::lesson::own::take_text(&mut link).is_some() {
         link.lesson = None;
     }
     if !site::has_web_address() {

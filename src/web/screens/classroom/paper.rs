@@ -9,10 +9,11 @@ use draw::chart::{self, Chart};
 use draw::scene::Scene;
 use draw::svg;
 use draw::theme::Theme;
-use explainer::handout::Plots;
-use explainer::{Entry, Lesson, Readout, Step};
+use explainer::{Entry, Readout};
 use gloo_timers::future::TimeoutFuture;
 use leptos::prelude::*;
+use teaching::handout::Plots;
+use teaching::{Lesson, Step};
 
 /// The width of the text on paper, in CSS pixels.
 const PAPER_WIDTH: f32 = 690.0;

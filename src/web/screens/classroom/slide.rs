@@ -26,11 +26,12 @@ use crate::web::widgets::readouts::ReadoutFact;
 use crate::web::widgets::run_marks::MarkAnnouncer;
 use crate::web::widgets::stage::StepPicture;
 use crate::web::widgets::words::{Prose, about_run, language_of};
-use explainer::fact::Evidence;
-use explainer::prose::keep_formulas;
-use explainer::{Event, Picture, Step};
+use explainer::Event;
 use leptos::html::Div;
 use leptos::prelude::*;
+use teaching::fact::Evidence;
+use teaching::prose::keep_formulas;
+use teaching::{Picture, Step};
 
 /// The sizes that a text slide tries until its text fits, because a clicker cannot scroll. A page
 /// of text is made to fit at 0.6 (`slides::LEAST_TEXT_PX`). The last size is a reserve for a small

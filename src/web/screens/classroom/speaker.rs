@@ -21,10 +21,10 @@ use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use crate::web::state::{PageContext, Place, use_page};
 use crate::web::widgets::notes::Notes;
-use explainer::{Step, StepName, handout};
 use gloo_timers::callback::Interval;
 use leptos::ev;
 use leptos::prelude::*;
+use teaching::{Step, StepName, handout};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::Window;
 

@@ -16,11 +16,12 @@ use crate::web::widgets::follow::FollowList;
 use crate::web::widgets::settings::SettingRows;
 use crate::web::widgets::words::about_run;
 use draw::scene::Subject;
-use explainer::lesson::{Attempt, Input};
-use explainer::{ActionButton, Player, Step};
+use explainer::{ActionButton, PlainPlayer, Player};
 use leptos::ev;
 use leptos::html::Div;
 use leptos::prelude::*;
+use teaching::Step;
+use teaching::lesson::{Attempt, Input};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 
@@ -53,7 +54,7 @@ pub fn WhatIfPanel(remote: Remote, step: &'static Step) -> impl IntoView {
         }
         offers
     });
-    let indices = page.run().with_untracked(|run| main_settings(run, step)).unwrap_or_default();
+    let indices = page.extras().with_untracked(|run| main_settings(run, step)).unwrap_or_default();
 
     let verdict = controls::verdict_text(page, "✓ This meets the goal.");
     // A slider that kept the focus would take the arrow keys, which some clickers send.
@@ -158,7 +159,7 @@ pub fn act_on_click(remote: Remote, picture: NodeRef<Div>, pane: PaneHandle) {
     });
 }
 
-fn action_on_click(run: &dyn Player, subject: Subject) -> Option<ActionButton> {
+fn action_on_click(run: &dyn PlainPlayer, subject: Subject) -> Option<ActionButton> {
     /// `crash` for the action `crash(2)`.
     fn name(button: &ActionButton) -> &str {
         button.act.split('(').next().unwrap_or_default()

@@ -5,13 +5,13 @@
 //! seek or to change the step then wait in the `RequestQueue`, which applies them once a frame.
 
 use super::events::state_detail;
+use crate::state::Topic;
 use crate::web::dom::browser::{self, field};
 use crate::web::dom::frame::shows;
 use crate::web::dom::{host, hosting};
 use crate::web::loading::topics;
 use crate::web::state::{PageContext, PageState, Place};
-use explainer::StepName;
-use explainer::lesson::archive;
+use explainer::Entry;
 use explainer::player::HistoryDirection;
 use gloo_timers::callback::Timeout;
 use leptos::task::spawn_local;
@@ -19,6 +19,8 @@ use link::frame::Show;
 use sim::{Micros, SECOND};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
+use teaching::StepName;
+use teaching::lesson::archive;
 use wasm_bindgen::JsValue;
 use web_sys::Window;
 
@@ -54,7 +56,9 @@ impl Inbox {
         }
         let inbox = self.clone();
         spawn_local(async move {
-            if load_steps(page.topic()).await.is_none() {
+            if let Some(entry) = load_steps(page.topic()).await {
+                page.update(|state| state.topic = Topic::WithExtras(entry));
+            } else {
                 let why = hosting::recover().await;
                 page.update(|state| state.messages.say("The lesson", why));
             }
@@ -67,17 +71,18 @@ impl Inbox {
 
 /// Whether `step(3)` would enter the default lesson, and not all of its steps are loaded.
 fn lacks_steps(state: &PageState) -> bool {
-    state.lessons().is_empty()
-        || (state.lesson.place.is_none() && archive::is_needed_for_lesson(state.entry, ""))
+    let Some(entry) = state.topic.entry() else { return true };
+    state.lesson.place.is_none() && archive::is_needed_for_lesson(entry, "")
 }
 
 /// Loads all steps of a topic's default lesson. `None` if a file is missing.
-async fn load_steps(topic: &str) -> Option<()> {
+async fn load_steps(topic: &str) -> Option<&'static Entry> {
     let card = topics::find(topic)?;
-    if archive::is_needed_for_lesson(card.load_with_lessons().await?, "") {
+    let entry = card.load_with_lessons().await?;
+    if archive::is_needed_for_lesson(entry, "") {
         card.load_archive().await?;
     }
-    Some(())
+    Some(entry)
 }
 
 /// Handles a message from the host. Messages of an unknown form are ignored.

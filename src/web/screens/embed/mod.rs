@@ -56,7 +56,7 @@ pub fn Figure() -> impl IntoView {
 /// Starts playback if the URL asks for that, and connects the figure to its host. `main` is the
 /// element whose height the host is told.
 fn start(page: PageContext, main: impl Target) {
-    let title = page.entry().map_or("", |entry| entry.meta.title);
+    let title = page.meta().map_or("", |meta| meta.title);
     browser::set_title(&format!("{title} · Moving Parts"));
     if frame::autoplay() && !browser::reduced_motion() {
         page.update(|state| state.play());
@@ -117,7 +117,7 @@ fn Credit() -> impl IntoView {
     let title = Memo::new(move |_| {
         // Subscribes to the topic, which a lesson's next step may change.
         page.topic();
-        page.entry().map_or("", |entry| entry.meta.title).to_string()
+        page.meta().map_or("", |meta| meta.title).to_string()
     });
     let address = Memo::new(move |_| {
         page.track();

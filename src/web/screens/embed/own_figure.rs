@@ -22,12 +22,12 @@ use crate::web::widgets::question_chart::FigureChart;
 use crate::web::widgets::run_marks::MarkAnnouncer;
 use crate::web::widgets::stage::StepPicture;
 use crate::web::widgets::{controls, keys, transport};
-use explainer::Step;
-use explainer::figure::Figure;
 use explainer::words::capitalised;
 use leptos::prelude::*;
 use leptos::{ev, html};
 use sim::Micros;
+use teaching::Step;
+use teaching::figure::Figure;
 
 #[component]
 pub fn OwnFigure() -> impl IntoView {
@@ -45,14 +45,14 @@ pub fn OwnFigure() -> impl IntoView {
     keys::follow_window(page);
     let times = page.with_untracked(|state| Times::of(&figure, step, state.run()));
     let opening = times.opening;
-    let results = AuthorsResult::all(page.entry()?, step, &figure.readouts);
+    let results = page.entry().map(|entry| AuthorsResult::all(entry, step, &figure.readouts));
     page.update(|state| state.pause_at(opening));
     follow_poster(page, times);
 
     let main = NodeRef::<html::Main>::new();
     let has_caption = !figure.caption.is_empty();
     let is_marked = page.memo(move |state| has_caption && state.has_left_start());
-    let name = if figure.caption.is_empty() { page.entry()?.meta.title } else { &figure.caption };
+    let name = if figure.caption.is_empty() { page.meta()?.title } else { &figure.caption };
     let name = name.to_string();
     let fit = if frame::fit() { Fit::Place } else { Fit::Width };
     let is_alone = host::window().is_none() && !frame::fit();
@@ -66,7 +66,7 @@ pub fn OwnFigure() -> impl IntoView {
                     <StepPicture picture=step.picture fit />
                 </div>
                 <FigureBar step />
-                <Readouts results />
+                <Readouts results=results.unwrap_or_default() />
                 {figure.chart.map(|name| view! { <FigureChart name results=figure.results /> })}
                 <Caveats />
                 <Notes />

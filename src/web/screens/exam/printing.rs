@@ -174,7 +174,7 @@ async fn write_sheets(job: Job) -> Result<Printout, String> {
 fn picture(Still { scene, run }: Still) -> Html {
     let source = site::svg_address(&draw::svg::svg(&scene, Theme::Light, ""));
     let [width, height] = [scene.width, scene.height].map(|length| (length as u32).to_string());
-    let description = explainer::description::of_scene(&scene, &*run);
+    let description = teaching::description::of_scene(&scene, &*run);
     tag("img")
         .attr("src", &source)
         .attr("alt", &description)

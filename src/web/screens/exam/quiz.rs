@@ -13,9 +13,9 @@ use crate::web::dom::signal::State;
 use crate::web::tools::export::hidden_canvas::HiddenCanvas;
 use draw::sheet::{Placed, Sheet};
 use draw::theme::Theme;
-use explainer::snapshots::Screen;
 use explainer::words::{bytes, count};
 use leptos::prelude::*;
+use teaching::snapshots::Screen;
 
 /// Pixels of a picture's file for each CSS pixel.
 const SCALE: f32 = 1.5;
@@ -146,7 +146,7 @@ async fn group(job: &Job, runnable: &Runnable, variants: usize) -> Result<Group,
 
 /// Paints a question's picture as a PNG image.
 fn painted(Still { scene, run }: Still) -> Option<Picture> {
-    let description = explainer::description::of_scene(&scene, &*run);
+    let description = teaching::description::of_scene(&scene, &*run);
     let [width, height] = [scene.width, scene.height].map(|length| (length * SCALE).ceil() as u32);
     let canvas = HiddenCanvas::new(width, height)?;
     let shown_width = scene.width as u32;

@@ -132,7 +132,7 @@ fn has_nothing_to_play(state: &PageState) -> bool {
 fn StoryButton() -> impl IntoView {
     let page = use_page();
     let story = page.with_untracked(|state| state.question()?.story.as_ref())?;
-    let label = page.memo(move |state| story.label(state.run()));
+    let label = Memo::new(move |_| page.extras().with(|run| story.label(run)).unwrap_or_default());
     let play = move |_| page.update(PageState::play_story);
     Some(view! { <button type="button" class="story" prop:textContent=label on:click=play /> })
 }
@@ -142,9 +142,9 @@ fn StoryButton() -> impl IntoView {
 #[component]
 fn AskedButton(action: &'static Action) -> impl IntoView {
     let page = use_page();
-    page.with_untracked(|state| action.button(state.run()))?;
+    page.with_untracked(|state| action.button(state.extras()?))?;
     let button = Memo::new(move |before: Option<&Button>| {
-        let now = page.with(|state| action.button(state.run())).unwrap_or_default();
+        let now = page.with(|state| action.button(state.extras()?)).unwrap_or_default();
         match before {
             Some(before) if now.label.is_empty() => Button { command: None, ..before.clone() },
             _ => now,

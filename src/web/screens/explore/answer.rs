@@ -28,7 +28,12 @@ impl Control {
         let page = use_page();
         let scale = Memo::new(move |before: Option<&Option<Scale>>| {
             page.with(|state| {
-                Scale::of(question, setting, state.edited_run(), before.and_then(Option::as_ref))
+                Scale::of(
+                    question,
+                    setting,
+                    state.edited_extras()?,
+                    before.and_then(Option::as_ref),
+                )
             })
         });
         Control { setting, scale }
@@ -66,7 +71,7 @@ pub fn Answer(question: &'static Question) -> impl IntoView {
             .filter_map(|&Control { setting, scale }| {
                 Some(Charted { question, setting, scale: scale.get()? })
             })
-            .filter(|chart| page.with(|state| chart.scale.has_effect(state.edited_run())));
+            .filter(|chart| page.with(|state| has_effect(&chart.scale, state)));
         // `false` is less than `true`, so this finds the touched setting, or else the first.
         effective.min_by_key(|chart| chart.setting.key != touched.get())
     });
@@ -126,11 +131,10 @@ fn SettingControl(scale: Scale) -> impl IntoView {
     let is_choice = scale.is_choice();
     let scale = StoredValue::new(scale);
     let position = page.memo(move |state| {
-        scale.try_read_value().and_then(|scale| scale.position(state.edited_run())).unwrap_or(0)
+        scale.try_read_value().and_then(|scale| scale.position(state.edited_extras()?)).unwrap_or(0)
     });
-    let is_idle = page.memo(move |state| {
-        scale.try_read_value().is_some_and(|scale| !scale.has_effect(state.edited_run()))
-    });
+    let is_idle = page
+        .memo(move |state| scale.try_read_value().is_some_and(|scale| !has_effect(&scale, state)));
     let remark = move || if is_idle.get() { "has no effect here" } else { "" };
     let choose = move |position| {
         if let Some(scale) = scale.try_get_value() {
@@ -201,4 +205,8 @@ fn DropDown(
             {stops.into_iter().enumerate().map(option).collect_view()}
         </select>
     }
+}
+
+fn has_effect(scale: &Scale, state: &PageState) -> bool {
+    state.edited_extras().is_some_and(|run| scale.has_effect(run))
 }

@@ -33,7 +33,7 @@ fn labelled_tabs(state: &PageState) -> Vec<(Tab, &'static str)> {
         "Results"
     };
     let all = [
-        (Tab::Workbench, state.run().form_label()),
+        (Tab::Workbench, state.extras().map_or("", |run| run.form_label())),
         (Tab::Settings, settings),
         (Tab::Text, text),
         (Tab::Writing, "Slide"),

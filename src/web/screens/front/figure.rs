@@ -3,6 +3,7 @@
 
 use crate::front::figures::Figure;
 use crate::markup::handle;
+use crate::state::Topic;
 use crate::web::dom::bind::Bound;
 use crate::web::dom::browser;
 use crate::web::dom::observers::{on_screen, was_seen};
@@ -44,7 +45,7 @@ async fn open(figure: &Figure, percent: State<Option<u8>>) -> Result<OpenedLink,
     let (link, _) = link::parse(&topics::current_fragment(figure.link()));
     let card = topics::find(figure.topic).ok_or(Missing)?;
     let entry = card.load_without_extras(std::slice::from_ref(&link)).await.map_err(|_| Missing)?;
-    open_link(entry, None, &link, Vec::new(), percent).await.ok_or(Missing)
+    open_link(Topic::Plain(entry), None, &link, Vec::new(), percent).await.ok_or(Missing)
 }
 
 #[component]

@@ -15,9 +15,9 @@ use crate::markup::{Words, tag};
 use crate::web::dom::markup::markup;
 use crate::web::state::progress::now;
 use crate::web::widgets::courses::{LessonThumbnail, lesson_href};
-use explainer::StepName;
 use leptos::prelude::*;
 use practice::url::PRACTICE;
+use teaching::StepName;
 
 const IN_ORDER: [Firmness; 5] =
     [Firmness::Firm, Firmness::Begun, Firmness::Due, Firmness::NotAsked, Firmness::NoExercise];

@@ -12,13 +12,13 @@ use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::{State, Trigger};
 use crate::web::dom::visit::use_visit;
 use crate::web::loading::{load_glossary, topics};
-use explainer::lesson::draft::{DraftStep, LineError};
-use explainer::lesson::{StepKind, StepRun};
 use gloo_timers::future::TimeoutFuture;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use std::collections::BTreeMap;
 use std::rc::Rc;
+use teaching::lesson::draft::{DraftStep, LineError};
+use teaching::lesson::{StepKind, StepRun};
 
 /// Checking begins when the author has not typed for this many milliseconds.
 const IDLE_MS: u32 = 400;
@@ -164,7 +164,7 @@ impl Checker {
         let is_in_draft = |key: u64| steps.iter().any(|step| step_key(step) == key);
         self.known.update_value(|known| known.by_step.retain(|key, _| is_in_draft(*key)));
 
-        for step in steps.iter().take(explainer::lesson::own::MOST_STEPS) {
+        for step in steps.iter().take(teaching::lesson::own::MOST_STEPS) {
             let key = step_key(step);
             if self.known.with_value(|known| known.by_step.contains_key(&key)) {
                 continue;

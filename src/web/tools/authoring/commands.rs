@@ -11,9 +11,9 @@ use crate::web::dom::{browser, notice};
 use crate::web::loading::topics;
 use crate::web::state::arrival::{Arrival, open_anew};
 use crate::web::state::{PageContext, Place};
-use explainer::Lesson;
-use explainer::lesson::draft::DraftStep;
-use explainer::lesson::{self, authoring, own};
+use teaching::Lesson;
+use teaching::lesson::draft::DraftStep;
+use teaching::lesson::{self, authoring, own};
 
 /// Carries out what a button elsewhere in the app has requested.
 pub fn run(task: Task) {

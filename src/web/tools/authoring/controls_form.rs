@@ -7,11 +7,11 @@ use super::desk::{NewField, use_desk};
 use super::fields::{Options, TextField, named_readouts};
 use crate::learning::writing::question;
 use crate::web::dom::signal::State;
-use explainer::lesson::draft::DraftStep;
-use explainer::lesson::{Control, StepRun, Task, own};
 use explainer::{Kind, Readout, SettingSpec};
 use leptos::prelude::*;
 use std::rc::Rc;
+use teaching::lesson::draft::DraftStep;
+use teaching::lesson::{Control, StepRun, Task, own};
 
 #[component]
 pub fn ControlsForm(run: Rc<StepRun>, step: DraftStep) -> impl IntoView {

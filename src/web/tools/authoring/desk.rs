@@ -13,8 +13,8 @@ use crate::web::state::work::{Durability, change_work, with_work, with_work_untr
 use crate::work::Id;
 use crate::work::lecture::OpenLecture;
 use explainer::Entry;
-use explainer::lesson::draft::DraftStep;
 use leptos::prelude::*;
+use teaching::lesson::draft::DraftStep;
 
 /// A field that the author has just added to the form.
 #[derive(Clone, Copy, PartialEq)]

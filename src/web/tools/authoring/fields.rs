@@ -3,10 +3,11 @@
 
 use super::desk::{NewField, use_desk};
 use crate::web::dom::owned::Timer;
-use explainer::lesson::StepRun;
-use explainer::{Readout, prose};
+use explainer::Readout;
 use leptos::html::{self, ElementType};
 use leptos::prelude::*;
+use teaching::lesson::StepRun;
+use teaching::prose;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement};
 

@@ -18,7 +18,7 @@ use crate::web::state::arrival::open_anew;
 use crate::web::state::work::{ask_to_persist, change_work};
 use crate::web::tools::data::{Source, offer_data};
 use crate::work::{self, Id, Item};
-use explainer::lesson::{self, own};
+use teaching::lesson::{self, own};
 
 /// Tells the user why a file cannot be opened. An empty `name` means pasted text.
 pub fn refuse(name: &str, why: &str) {

@@ -4,11 +4,11 @@
 use super::fields::{Options, named_readouts, readout_option};
 use crate::web::dom::owned::Timer;
 use crate::web::dom::signal::State;
-use explainer::lesson::StepRun;
-use explainer::lesson::glossary::{self, Term};
 use leptos::prelude::*;
 use leptos::{ev, html};
 use std::rc::Rc;
+use teaching::lesson::StepRun;
+use teaching::lesson::glossary::{self, Term};
 use web_sys::HtmlSelectElement;
 
 #[component]

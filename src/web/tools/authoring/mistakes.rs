@@ -4,8 +4,8 @@ use super::checker::Checker;
 use super::desk::use_desk;
 use crate::web::dom::browser;
 use crate::web::dom::remount::Remount;
-use explainer::lesson::draft::LineError;
 use leptos::prelude::*;
+use teaching::lesson::draft::LineError;
 
 /// The mistakes of the whole lecture. Each line leads to its slide.
 #[component]

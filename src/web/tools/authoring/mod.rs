@@ -28,10 +28,10 @@ use crate::web::dom::remount::Remount;
 use crate::web::dom::{frame, hosting, notice};
 use crate::web::loading::Lazy;
 use crate::web::state::{PageContext, Place, Tab, use_page};
-use explainer::Lesson;
 use lecture::LecturePage;
 use leptos::prelude::*;
 use panel::SlidePanel;
+use teaching::Lesson;
 use wasm_split_helpers::{SplitLoaderError, wasm_split};
 
 /// A command for the editor from elsewhere in the app. See `request`.

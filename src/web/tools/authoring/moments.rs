@@ -7,11 +7,11 @@ use super::desk::use_desk;
 use crate::web::dom::signal::State;
 use crate::web::state::use_page;
 use explainer::Parts;
-use explainer::lesson::draft::DraftStep;
-use explainer::lesson::{StepRun, authoring, properties};
 use leptos::prelude::*;
 use link::Link;
 use sim::{Micros, time};
+use teaching::lesson::draft::DraftStep;
+use teaching::lesson::{StepRun, authoring, properties};
 
 #[component]
 pub fn Moments(topic: String, until: Micros) -> impl IntoView {

@@ -9,9 +9,9 @@ use super::step_form::StepForm;
 use crate::learning::writing::Writing;
 use crate::web::dom::browser;
 use crate::web::dom::remount::Remount;
-use explainer::lesson::draft::DraftStep;
 use leptos::ev;
 use leptos::prelude::*;
+use teaching::lesson::draft::DraftStep;
 
 #[component]
 pub fn SlidePanel() -> impl IntoView {

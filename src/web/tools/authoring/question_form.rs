@@ -10,13 +10,14 @@ use super::fields::{SelectField, TextArea, focused_if_new, named_readouts, reado
 use crate::learning::writing::question;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
-use explainer::lesson::draft::{Choice, DraftStep, Question};
-use explainer::lesson::{authoring, nearest, own};
-use explainer::{Fact, Readout};
+use explainer::Readout;
 use leptos::prelude::*;
 use leptos::{ev, html};
 use quantity::{Number, Separators};
 use sim::decimal;
+use teaching::Fact;
+use teaching::lesson::draft::{Choice, DraftStep, Question};
+use teaching::lesson::{authoring, nearest, own};
 
 /// Changes the question of the selected step, and builds the form anew.
 fn edit_question(desk: Desk, change: impl FnOnce(&mut Question)) {

@@ -7,11 +7,11 @@ use super::fields::{SelectField, TextArea, named_readouts, readout_option};
 use super::insertions::Insertions;
 use super::moments::Moments;
 use super::question_form::QuestionForm;
-use explainer::lesson::StepRun;
-use explainer::lesson::draft::DraftStep;
-use explainer::{Fact, Picture};
 use leptos::prelude::*;
 use std::rc::Rc;
+use teaching::lesson::StepRun;
+use teaching::lesson::draft::DraftStep;
+use teaching::{Fact, Picture};
 
 #[component]
 pub fn StepForm(step: DraftStep) -> impl IntoView {

@@ -7,8 +7,8 @@ use crate::web::tools::authoring::dropping::FileButton;
 use crate::web::tools::authoring::{self, Task};
 use crate::web::tools::slide_export::{SlideDownloads, Source};
 use crate::web::widgets::step::LessonList;
-use explainer::Lesson;
 use leptos::prelude::*;
+use teaching::Lesson;
 
 #[component]
 pub fn LessonsDialog() -> impl IntoView {

@@ -92,7 +92,7 @@ fn dialogs_module() -> Result<fn(Dialog) -> AnyView, SplitLoaderError> {
         Dialog::Lessons => view! { <LessonsDialog /> }.into_any(),
         Dialog::Share => view! { <ShareDialog /> }.into_any(),
         Dialog::About => {
-            let meta = use_page().run().with_untracked(|run| run.meta());
+            let meta = use_page().entry().map(|entry| entry.meta);
             meta.map(|meta| view! { <AboutModel meta /> }).into_any()
         }
         Dialog::Keys => view! { <ShortcutsDialog /> }.into_any(),

@@ -8,8 +8,8 @@ use crate::web::dom::{browser, frame, site, written};
 use crate::web::state::{Dialog, Host, PageState, use_page};
 use crate::web::tools::export::ExportPanel;
 use crate::web::tools::slide_export::{SlideDownloads, Source};
-use explainer::Lesson;
 use leptos::prelude::*;
+use teaching::Lesson;
 
 #[component]
 pub fn ShareDialog() -> impl IntoView {

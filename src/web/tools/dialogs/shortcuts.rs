@@ -2,7 +2,7 @@
 
 use crate::web::state::use_page;
 use crate::web::widgets::keys;
-use explainer::Player;
+use explainer::PlainPlayer;
 use leptos::prelude::*;
 
 #[component]
@@ -28,7 +28,7 @@ pub fn ShortcutsDialog() -> impl IntoView {
 }
 
 /// Each key that works in this run, and what it does.
-fn shortcuts(run: &dyn Player) -> Vec<(String, String)> {
+fn shortcuts(run: &dyn PlainPlayer) -> Vec<(String, String)> {
     // The list begins with the keys for playback, which a run without time does not need.
     let unused = if run.is_playable() { 0 } else { keys::TIME_KEYS };
     let common =

@@ -9,7 +9,7 @@ use crate::web::dom::browser;
 use crate::web::state::PageContext;
 use draw::sheet::Sheet;
 use draw::theme::Theme;
-use explainer::handout;
+use teaching::handout;
 use web_sys::Blob;
 
 /// Saves the current frame as a PNG at twice its on-screen size, and returns a status message.
@@ -50,7 +50,8 @@ pub async fn draw(
             run.seek(figure.times.opening);
             handout::refine(&mut **run);
         }
-        return Ok(export::sheet(&mut NamedRun::all(&names, &mut copies), &options(USUAL_WIDTH)));
+        let runs = copies.iter_mut().map(|run| &mut **run as _);
+        return Ok(export::sheet(&mut NamedRun::all(&names, runs), &options(USUAL_WIDTH)));
     }
 
     let options = options(width_on_page.round() as u32);

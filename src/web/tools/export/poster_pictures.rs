@@ -32,8 +32,9 @@ pub async fn pictures(page: PageContext, times: Option<Times>) -> JsValue {
 }
 
 async fn moving(pane: PaneHandle, times: Times) -> Option<String> {
-    let (mut run, view) =
-        pane.with_view(|run, view| (run.open_beside(&run.link()).0, view.clone()))?;
+    let (mut run, view) = pane.with_view(|run, view| {
+        (run.begin_plain_beside(&run.link()).finish_plain().0, view.clone())
+    })?;
     let mut slices = Slices::begin();
     let mut recording = Recording::default();
     for shot in shots(&[VideoSegment::of_figure(times, 100)], FRAMES_PER_SECOND) {

@@ -4,9 +4,9 @@ use super::film::Span;
 use crate::export::film::parse_time_range;
 use crate::state::own_figure::Times;
 use crate::web::state::{PageState, Place};
-use explainer::Step;
-use explainer::figure::Figure;
 use sim::time;
+use teaching::Step;
+use teaching::figure::Figure;
 
 /// The times of the figure that the page's link describes.
 fn figure_times(state: &PageState) -> Option<Times> {

@@ -14,7 +14,8 @@ use leptos::prelude::*;
 fn with_runs<T: Default>(read: fn(&Runs) -> T) -> T {
     use_page().with_untracked(|state| {
         let titles = state.run_titles();
-        let runs: Vec<_> = titles.iter().map(String::as_str).zip(state.runs.iter()).collect();
+        let runs = state.runs.iter().filter_map(|run| run.extras());
+        let runs: Vec<_> = titles.iter().map(String::as_str).zip(runs).collect();
         read(&runs)
     })
 }

@@ -6,9 +6,9 @@ use crate::export::figure::{Describing, Description};
 use crate::web::dom::hosting;
 use crate::web::loading::topics;
 use crate::web::state::{PageContext, PageState};
-use explainer::figure::Figure;
 use std::cell::RefCell;
 use std::rc::Rc;
+use teaching::figure::Figure;
 
 thread_local! {
     /// The latest figure with its link, because each change of an option asks for it again.
@@ -36,7 +36,7 @@ async fn described(page: PageContext, figure: Figure) -> Result<Rc<Description>,
     }
 
     // The page may have been closed meanwhile.
-    let begin = |state: &PageState| Some(Describing::begin(state.entry, state.run()));
+    let begin = |state: &PageState| state.extras().map(Describing::begin);
     let mut describing = page.with_untracked(begin).ok_or_else(String::new)?;
     let mut slices = Slices::begin();
     while describing.work(&|| slices.is_due()) {

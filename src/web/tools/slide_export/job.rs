@@ -14,9 +14,10 @@ use crate::web::dom::time_slice::TimeSlice;
 use crate::web::dom::{browser, download, hosting, markup, site};
 use crate::web::loading::own_lesson::{self, Failure};
 use crate::web::loading::topics;
+use explainer::Entry;
 use explainer::words::count;
-use explainer::{Entry, Lesson};
 use leptos::prelude::document;
+use teaching::Lesson;
 
 /// Why an export has ended early.
 pub enum Stop {

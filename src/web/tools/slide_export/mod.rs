@@ -8,11 +8,11 @@ mod students;
 use crate::web::dom::owned::{Tasks, Timer, listen};
 use crate::web::dom::signal::State;
 use crate::web::dom::{bind, browser, hosting};
-use explainer::Lesson;
 use leptos::prelude::*;
 use leptos::{ev, html};
 use sim::decimal;
 use std::pin::Pin;
+use teaching::Lesson;
 use wasm_split_helpers::{SplitLoaderError, wasm_split};
 
 /// The class of the element that holds the pages for printing as PDF.

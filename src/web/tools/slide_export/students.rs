@@ -3,7 +3,7 @@
 
 use crate::learning::speaker_notes::link_for_students;
 use crate::web::dom::{browser, download, hosting, site};
-use explainer::Lesson;
+use teaching::Lesson;
 
 const IN_DEVELOPMENT: &str = "A development build cannot make this file. Use moving-parts.html, \
                               or a site from “cargo xtask build”.";

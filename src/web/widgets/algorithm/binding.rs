@@ -8,11 +8,11 @@ use crate::web::dom::owned::effect;
 use crate::web::dom::signal::State;
 use crate::web::state::PageContext;
 use draw::scene::Subject;
-use explainer::Step;
-use explainer::algorithm::{Cursor, Progress, Rules, Walkthrough};
 use leptos::ev;
 use leptos::prelude::*;
 use std::sync::Arc;
+use teaching::Step;
+use teaching::algorithm::{Cursor, Progress, Rules, Walkthrough};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 

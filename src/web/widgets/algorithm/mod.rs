@@ -7,8 +7,8 @@ mod panel;
 pub use binding::bind;
 
 use crate::web::loading::{Lazy, Missing};
-use explainer::Step;
 use leptos::prelude::*;
+use teaching::Step;
 use wasm_split_helpers::{SplitLoaderError, wasm_split};
 
 /// How much of a step's explanation is shown.

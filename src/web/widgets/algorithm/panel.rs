@@ -9,10 +9,10 @@ use crate::web::dom::{browser, frame};
 use crate::web::loading::{LoadingPart, Missing, load_style};
 use crate::web::state::{PageState, use_page};
 use crate::web::widgets::words::about_run;
-use explainer::Step;
-use explainer::algorithm::{Cursor, Rules, Walkthrough};
-use explainer::lesson::library::{files_in, is_bundle};
 use leptos::prelude::*;
+use teaching::Step;
+use teaching::algorithm::{Cursor, Rules, Walkthrough};
+use teaching::lesson::library::{files_in, is_bundle};
 
 type Build = Box<dyn FnOnce() -> AnyView>;
 pub type Load = fn(&'static Step, Extent) -> LoadingPart<Build, Missing>;

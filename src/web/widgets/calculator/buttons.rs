@@ -125,8 +125,9 @@ pub fn KnownNumbers() -> impl IntoView {
     let page = use_page();
     let set = page.input_memo(chosen_number_set);
     let buttons = move |_| {
-        page.with_untracked(|state| state.edited_run().known_numbers())
+        page.with_untracked(|state| Some(state.edited_extras()?.known_numbers()))
             .into_iter()
+            .flatten()
             .map(button)
             .collect_view()
     };

@@ -6,7 +6,7 @@ use super::editor::use_editor;
 use crate::web::dom::remount::Remount;
 use crate::web::state::use_page;
 use explainer::page::Piece;
-use explainer::{Note, Page, Player};
+use explainer::{Note, Page, PlainPlayer};
 use leptos::either::Either;
 use leptos::prelude::*;
 
@@ -89,7 +89,7 @@ fn Paragraphs(paragraphs: Memo<Vec<Paragraph>>) -> impl IntoView {
 }
 
 /// The selected line's calculation or error. Without a selection: an example, and errors or a hint.
-fn details(run: &dyn Player, content: &Page, selected_line: Option<usize>) -> Vec<Paragraph> {
+fn details(run: &dyn PlainPlayer, content: &Page, selected_line: Option<usize>) -> Vec<Paragraph> {
     let Some(line) = selected_line else {
         return [example(run, content), errors_or_hint(content)].concat();
     };
@@ -106,7 +106,7 @@ fn line_text(content: &Page, line: usize) -> &str {
 }
 
 /// The calculation of the line with the latest event, or else of the last line with a result.
-fn example(run: &dyn Player, content: &Page) -> Vec<Paragraph> {
+fn example(run: &dyn PlainPlayer, content: &Page) -> Vec<Paragraph> {
     let subject = run.events().last().and_then(|event| event.subject);
     let latest = content.notes.iter().position(|note| subject.is_some() && note.subject == subject);
     let from_last_line = (0..content.notes.len()).rev();

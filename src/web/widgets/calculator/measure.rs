@@ -135,7 +135,7 @@ struct Meter {
 
 impl Meter {
     fn new(page: PageContext) -> Meter {
-        let probes = page.with_untracked(|state| state.run().probes());
+        let probes = page.extras().with_untracked(|run| run.probes()).unwrap_or_default();
         Meter {
             page,
             probes,

@@ -69,7 +69,7 @@ pub fn CalculatorSliders() -> impl IntoView {
 #[component]
 pub fn Measurements() -> impl IntoView {
     let page = use_page();
-    page.with_untracked(|state| !state.run().probes().is_empty()).then(|| {
+    page.extras().with_untracked(|run| !run.probes().is_empty())?.then(|| {
         view! {
             <div class="contents">
                 <Lazy load=measured_module let:build>{build()}</Lazy>

@@ -45,7 +45,7 @@ impl Autocomplete {
         };
         let known = self.page.with_untracked(|state| {
             let run = state.edited_run();
-            if run.has_extras() { run.known_names(line) } else { Vec::new() }
+            run.extras().map_or(Vec::new(), |run| run.known_names(line))
         });
         let row = lines
             .get_untracked()

@@ -3,7 +3,7 @@
 
 use crate::web::dom::visit::use_visit;
 use crate::web::state::{PageContext, PageState, Side, use_page};
-use explainer::Player;
+use explainer::PlainPlayer;
 use leptos::prelude::*;
 
 /// A topic's slug, and the reader's lines there. A link opens a new page, which finds them here.
@@ -73,8 +73,9 @@ impl OwnLines {
 }
 
 /// Whether a run's text equals the text of a step in one of the topic's lessons.
-fn is_from_lesson(player: &dyn Player) -> bool {
+fn is_from_lesson(player: &dyn PlainPlayer) -> bool {
     let text = player.link().parts.into_iter().find(|(key, _)| key == player.text_link_key());
-    let mut steps = player.lessons().iter().flat_map(|lesson| lesson.steps);
+    let lessons = player.extras().map_or(&[][..], |run| teaching::lessons_of(run.entry()));
+    let mut steps = lessons.iter().flat_map(|lesson| lesson.steps);
     text.is_some_and(|text| steps.any(|step| step.link().parts.contains(&text)))
 }

@@ -5,7 +5,7 @@ use crate::web::dom::owned::effect;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use crate::web::dom::{browser, frame};
-use crate::web::state::{Tab, use_page};
+use crate::web::state::{PageState, Tab, use_page};
 use crate::web::widgets::field::after_typing;
 use crate::web::widgets::slider::bind_word_slider;
 use explainer::Slider;
@@ -22,6 +22,7 @@ pub fn Sliders() -> impl IntoView {
     let page = use_page();
     let sliders = Memo::new(move |_| {
         page.run_on(page.edited_side())
+            .extras()
             .with_editor(|player| player.sliders())
             .flatten()
             .unwrap_or_default()
@@ -111,7 +112,8 @@ fn Number(sliders: Memo<Vec<Slider>>, nth: usize, label: String) -> impl IntoVie
     let stops = Memo::new(move |before: Option<&Vec<String>>| {
         let value = value();
         let kept = before.filter(|stops| stops.contains(&value)).cloned();
-        kept.unwrap_or_else(|| page.with_untracked(|state| state.edited_run().slider_values(nth)))
+        let offered = |state: &PageState| Some(state.edited_extras()?.slider_values(nth));
+        kept.or_else(|| page.with_untracked(offered)).unwrap_or_default()
     });
     let name = label.clone();
     let track = move |stops| view! { <Track label=name.clone() stops value on_move=set /> };

@@ -17,7 +17,7 @@ use wasm_split_helpers::{SplitLoaderError, wasm_split};
 fn RunPanels() -> impl IntoView {
     let page = use_page();
     page.studies().keep_current();
-    let count = page.input_memo(|state| state.run().charts().len());
+    let count = page.input_memo(|state| state.extras().map_or(0, |run| run.charts().len()));
     let sources = Memo::new(move |_| {
         let of_runs = (0..count.get())
             .flat_map(|index| page.sides().map(move |side| Source::Run(side, index)));

@@ -7,9 +7,9 @@ use crate::web::dom::{browser, frame};
 use crate::web::paint::canvas::Fit;
 use crate::web::state::{PageContext, Side, use_page};
 use draw::chart::Chart;
-use explainer::handout;
 use leptos::prelude::*;
 use std::cell::OnceCell;
+use teaching::handout;
 
 /// Where a chart comes from.
 #[derive(Clone, Copy, PartialEq)]
@@ -24,13 +24,15 @@ pub enum Source {
 
 fn find_chart(page: PageContext, from: Source) -> Option<Chart> {
     match from {
-        Source::Run(side, index) => {
-            page.run_on(side).with(|player| player.charts().into_iter().nth(index)).flatten()
-        }
+        Source::Run(side, index) => page
+            .run_on(side)
+            .extras()
+            .with(|player| player.charts().into_iter().nth(index))
+            .flatten(),
         Source::Study(index) => page.studies().with(index, |study| study.chart()),
         Source::Named(key) => {
             let of_run = page
-                .run()
+                .extras()
                 .with(|player| player.charts().into_iter().find(|chart| chart.key == key))
                 .flatten();
             of_run.or_else(|| find_chart(page, Source::Study(study_index(page, key)?)))

@@ -54,7 +54,9 @@ impl Answering {
 
     /// One line of the exercise's text. Whatever its author wrote is escaped.
     pub fn html_of(self, text: &str) -> String {
-        self.run.with_value(|run| Words { readouts: &[], run: run.as_deref() }.line(text).written())
+        self.run.with_value(|run| {
+            Words { readouts: &[], run: run.as_deref().map(|run| run as _) }.line(text).written()
+        })
     }
 
     /// Whether there is a picture to show before the answer.

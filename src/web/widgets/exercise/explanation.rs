@@ -17,7 +17,7 @@ pub const EXPLANATION_ID: &str = "explanation";
 pub fn Explanation(question: Arc<Question>, given: Option<Answer>) -> impl IntoView {
     let Question { variant, entry, .. } = &*question;
     let solved = variant.right.run.open(entry).ok();
-    let words = Words { readouts: &[], run: solved.as_deref() };
+    let words = Words { readouts: &[], run: solved.as_deref().map(|run| run as _) };
     let remark = given
         .and_then(|answer| variant.remark(answer))
         .map(|text| tag("p").child(words.line(text)));

@@ -184,7 +184,7 @@ fn QuestionText(
     #[prop(optional)] node_ref: NodeRef<html::P>,
 ) -> impl IntoView {
     let Question { variant, entry, .. } = &*answering.question();
-    let is_long = explainer::prose::plain(&variant.question, &[]).chars().count() > LONG_QUESTION
+    let is_long = teaching::prose::plain(&variant.question, &[]).chars().count() > LONG_QUESTION
         || variant.question_kind == QuestionKind::Choice;
     let html = answering.html_of(&variant.question);
     node_ref.with_element(Box::new(|text| terms::bind_terms(&Bound::from(text))));

@@ -5,6 +5,7 @@
 
 use super::answering::Answering;
 use crate::markup::icon;
+use crate::state::Topic;
 use crate::web::dom::markup::markup;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
@@ -14,10 +15,11 @@ use crate::web::paint::canvas::Fit;
 use crate::web::state::{Host, PageContext, Side, open_link, provide_page};
 use crate::web::widgets::keys;
 use crate::web::widgets::stage::{Diagram, Stage};
-use explainer::{Entry, Picture};
+use explainer::Entry;
 use leptos::prelude::*;
 use practice::{Answer, Candidate, QuestionKind, Run, Variant};
 use sim::Micros;
+use teaching::Picture;
 
 const REPLAY_ICON: &str = "M5 12a7 7 0 1 0 2.5-5.4M7 3v4h4";
 
@@ -152,7 +154,11 @@ fn LiveRun(
     let percent = State::new(None);
     let load = move || {
         let link = link.clone();
-        async move { open_link(entry, None, &link, Vec::new(), percent).await.ok_or(Missing) }
+        async move {
+            open_link(Topic::WithExtras(entry), None, &link, Vec::new(), percent)
+                .await
+                .ok_or(Missing)
+        }
     };
     let picture = move |opened| {
         let page = PageContext::new(opened, Host::Article);

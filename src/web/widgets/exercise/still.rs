@@ -10,14 +10,15 @@ use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use crate::web::widgets::stage::NoteText;
 use draw::scene::{Scene, Shape};
+use explainer::Player;
 use explainer::overlay::note_of;
-use explainer::snapshots::Screen;
-use explainer::{Player, description};
 use leptos::prelude::*;
 use leptos::{ev, html};
 use practice::{Answer, Candidate, Run, Variant};
 use std::cell::RefCell;
 use std::rc::Rc;
+use teaching::description;
+use teaching::snapshots::Screen;
 
 /// A press may miss an object by this many pixels.
 const POINTER_REACH: f32 = 12.0;

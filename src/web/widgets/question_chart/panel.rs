@@ -46,7 +46,8 @@ pub fn NamedPanel(name: String, mut results: Vec<String>) -> impl IntoView {
 
     let charted = Memo::new(move |previous: Option<&Option<Charted>>| {
         let previous_scale = previous.and_then(Option::as_ref).map(|charted| &charted.scale);
-        let scale = page.with(|state| Scale::of(question, setting, state.run(), previous_scale))?;
+        let scale =
+            page.with(|state| Scale::of(question, setting, state.extras()?, previous_scale))?;
         Some(Charted { question, setting, scale })
     });
     Some(view! { <Panel charted results /> })
@@ -78,9 +79,9 @@ pub fn Panel(
     });
     // `position` is the index of the setting's current value on the scale. The dot is there too,
     // unless the reader has taken an action that the chart does not cover.
-    let position = page.memo(move |state| plan.get()?.scale.position(state.edited_run()));
+    let position = page.memo(move |state| plan.get()?.scale.position(state.edited_extras()?));
     let dot = page.memo(move |state| match state.question() {
-        Some(_) => plan.get()?.scale.dot(state.edited_run()),
+        Some(_) => plan.get()?.scale.dot(state.edited_extras()?),
         // Without a question, this is an author's figure, whose chart was chosen for its actions.
         None => position.get(),
     });
@@ -153,8 +154,8 @@ fn watch_plan(charted: Memo<Option<Charted>>) -> State<Option<Plan>> {
     // Two things change without counting as input: a heavy run finishes computing long after its
     // settings have changed, and actions change the run's current values while it plays.
     let other_inputs = Memo::new(move |_| {
-        let numbers =
-            page.with(|state| (state.edited_run().sliders(), state.edited_run().present_values()));
+        let numbers = page
+            .with(|state| state.edited_extras().map(|run| (run.sliders(), run.present_values())));
         (page.percent_computed().is_some(), numbers)
     });
     let plan = State::new(None);
@@ -164,7 +165,7 @@ fn watch_plan(charted: Memo<Option<Charted>>) -> State<Option<Plan>> {
         let charted = charted.get();
         plan.set(page.with_input(|state| {
             let Charted { question, setting, scale } = charted?;
-            Plan::new(question, setting, scale, state.edited_run())
+            Plan::new(question, setting, scale, state.edited_extras()?)
         }));
     });
     plan

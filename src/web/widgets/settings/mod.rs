@@ -23,7 +23,9 @@ pub fn Settings(
 ) -> impl IntoView {
     let page = use_page();
     let (folded, main): (Vec<_>, Vec<_>) = page.with_untracked(|state| {
-        (0..state.run().schema().len()).partition(|index| state.run().is_setting_folded(*index))
+        let is_folded =
+            |index: &usize| state.extras().is_some_and(|run| run.is_setting_folded(*index));
+        (0..state.run().schema().len()).partition(is_folded)
     });
     view! {
         <section class="settings" aria-label="Settings">
@@ -50,7 +52,7 @@ pub fn SettingRows(indices: Vec<usize>) -> impl IntoView {
         indices
             .iter()
             .filter(|index| run.setting_matters(**index))
-            .filter_map(|index| Row::new(run, *index))
+            .filter_map(|index| Row::new(run.extras()?, *index))
             .collect::<Vec<_>>()
     });
     let last_input = State::new(None);
@@ -118,7 +120,7 @@ pub fn Caveats() -> impl IntoView {
             },
         );
     let caveats = page.input_memo(move |state| {
-        let mut caveats = caveats_of(state.edited_run());
+        let mut caveats = state.edited_extras().map(caveats_of).unwrap_or_default();
         caveats.retain(|caveat| !initial.contains(caveat));
         caveats
     });
@@ -153,7 +155,7 @@ pub fn PartButtons() -> impl IntoView {
         return None;
     }
     let offered = move || parts.iter().filter(|part| part.has_button());
-    let is_useful = move |part: &Part| page.with_input(|state| state.run().has_use_for(part.key));
+    let is_useful = move |part: &Part| page.with_input(|state| state.has_use_for(part.key));
     let button = move |part: &'static Part| {
         view! {
             <button

@@ -146,7 +146,7 @@ pub fn SeedRow() -> impl IntoView {
     view! {
         <div
             class="knob inline"
-            hidden=move || page.with_input(|state| !state.run().has_use_for("seed"))
+            hidden=move || page.with_input(|state| !state.has_use_for("seed"))
         >
             <Labelled id="seed" label="Seed" help=HELP>
                 <input id="seed" class="text" inputmode="numeric" node_ref=field />

@@ -14,9 +14,9 @@ use crate::web::widgets::stage::StepPicture;
 use crate::web::widgets::transport::LessonBar;
 use crate::web::widgets::words::about_run;
 use crate::web::widgets::{controls, run_marks};
-use explainer::{Picture, Step};
 use leptos::prelude::*;
 use link::frame::Show;
+use teaching::{Picture, Step};
 
 #[component]
 pub fn StepCard() -> impl IntoView {
@@ -97,7 +97,8 @@ fn LiveValues(step: &'static Step) -> impl IntoView {
     let page = use_page();
     let quoted = page.with_untracked(PageState::outcome);
     let write = |words: Words| {
-        let values = words.run.and_then(|run| markup::run_marks::live_values(step, run, &quoted));
+        let values =
+            words.run.and_then(|run| markup::run_marks::live_values(step, run.extras()?, &quoted));
         markup::div("contents").children(values)
     };
     about_run(&[], &write, &|root| run_marks::bind(root, page, step))

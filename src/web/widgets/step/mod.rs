@@ -11,8 +11,8 @@ pub use text::LessonText;
 use crate::web::dom::remount::Remount;
 use crate::web::state::{Place, use_page};
 use card::StepCard;
-use explainer::Step;
 use leptos::prelude::*;
+use teaching::Step;
 
 /// The picture and the words.
 #[component]

@@ -5,9 +5,9 @@
 
 use crate::web::dom::{browser, frame};
 use crate::web::state::{Leaf, PageState, Phase, Place, use_page, way_back};
-use explainer::Lesson;
 use leptos::html::H1;
 use leptos::prelude::*;
+use teaching::Lesson;
 
 #[component]
 pub fn Navigation(place: Place, leaf: Leaf, heading: NodeRef<H1>) -> impl IntoView {

@@ -14,9 +14,9 @@ use crate::web::widgets::controls;
 use crate::web::widgets::question::{Question, Reply, SumOfGuesses};
 use crate::web::widgets::run_marks::{self, AboutRun, MarkAnnouncer};
 use crate::web::widgets::words::{Prose, about_run, language_of};
-use explainer::{Lesson, Predict, Step};
 use leptos::html::Div;
 use leptos::prelude::*;
+use teaching::{Lesson, Predict, Step};
 
 /// The lesson's text, its question, and the buttons that lead to other steps.
 #[component]

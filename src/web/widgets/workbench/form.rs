@@ -148,7 +148,7 @@ pub fn Controls(refusal: State<Option<Refusal>>, pick: fn(Form) -> Vec<Control>)
 /// Subscribes the caller to everything that the form can depend on.
 pub fn form_of(page: PageContext) -> Form {
     page.track();
-    page.run().with_editor(|player| player.form()).flatten().unwrap_or_default()
+    page.extras().with_editor(|player| player.form()).flatten().unwrap_or_default()
 }
 
 /// Carries out a command, and scrolls to its result.

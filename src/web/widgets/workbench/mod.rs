@@ -56,7 +56,7 @@ pub fn Workbench() -> impl IntoView {
     let is_leading = move || {
         page.input_changes();
         page.with_untracked(|state| {
-            state.run().form().is_some_and(|form| form.room == Room::Leading)
+            state.extras().and_then(|run| run.form()).is_some_and(|form| form.room == Room::Leading)
         })
     };
     view! {

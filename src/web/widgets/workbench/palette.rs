@@ -144,5 +144,5 @@ fn command_for_drop(page: PageContext, key: &str, (x, y): (i32, i32)) -> Option<
     }
     let point = (x as f32, y as f32);
     page.pane(Side::First, PaneKind::Stage)
-        .with_view(|run, view| run.command_for_drop(view, key, point))?
+        .with_view(|run, view| run.extras()?.command_for_drop(view, key, point))?
 }

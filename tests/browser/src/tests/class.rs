@@ -197,7 +197,7 @@ fn steps_have_their_charts(page: &mut Page) -> Result<()> {
 fn a_handout_has_all_steps_and_answers(page: &mut Page) -> Result<()> {
     for entry in sample_explainers() {
         let slug = entry.meta.slug;
-        let lesson = &(entry.lessons)()[0];
+        let lesson = &teaching::lessons_of(entry)[0];
         page.goto(&format!("{}?handout#/{slug}?lesson={}.1", page.url(), lesson.slug))?;
         page.wait_for("section.paper-step")?;
         equal("steps", page.count("section.paper-step")?, lesson.steps.len() as u64)?;

@@ -34,7 +34,7 @@ fn a_lesson_from_start_to_end(page: &mut Page) -> Result<()> {
         page.key("Enter")?;
         tab_to(page, &element(".chapter"))?;
         page.key("Enter")?;
-        let Some(lesson) = (entry.lessons)().first() else { continue };
+        let Some(lesson) = teaching::lessons_of(entry).first() else { continue };
         if !lesson.opening.is_empty() {
             page.wait_until(&format!(
                 "document.activeElement.textContent === {}",
@@ -200,7 +200,7 @@ fn no_button_loses_the_focus(page: &mut Page) -> Result<()> {
     let mut pressed: Vec<String> = Vec::new();
     for entry in sample_explainers() {
         let slug = entry.meta.slug;
-        let first = (entry.lessons)()
+        let first = teaching::lessons_of(entry)
             .first()
             .map_or(String::new(), |lesson| format!("#/{slug}?lesson={}.1", lesson.slug));
         for fragment in [format!("#/{slug}?colour=red"), format!("#/{slug}?compare=1&t=1"), first] {

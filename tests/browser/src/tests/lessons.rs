@@ -48,7 +48,8 @@ fn the_archive_is_fetched_only_for_a_step_that_it_has(page: &mut Page) -> Result
     const HAS_FETCHED: &str =
         "performance.getEntriesByType('resource').some((it) => it.name.includes('--archive'))";
     let entry = moving_parts::explainers::find("kafka").context("no topic")?;
-    let lesson = (entry.lessons)().iter().find(|it| it.steps_by_name().len() > it.steps.len());
+    let lesson =
+        teaching::lessons_of(entry).iter().find(|it| it.steps_by_name().len() > it.steps.len());
     let lesson = lesson.context("no step is archived")?;
     let mut steps = lesson.steps_by_name().into_iter();
     let archived = steps.find(|step| lesson.live_step(step.name).is_none()).context("no step")?;
@@ -115,7 +116,7 @@ fn buttons_stay_in_their_places(page: &mut Page) -> Result<()> {
     for (width, height) in [(1280, 800), (390, 844)] {
         page.size(width, height)?;
         for entry in sample_explainers() {
-            let lesson = &(entry.lessons)()[0];
+            let lesson = &teaching::lessons_of(entry)[0];
             let mut known = None;
             page.open(&format!("#/{}?lesson={}.1", entry.meta.slug, lesson.slug))?;
             // A phone's scroll bar takes no room.

@@ -256,7 +256,7 @@ fn every_explainer_has_a_page_of_its_own(page: &mut Page) -> Result<()> {
     for entry in REGISTRY {
         let slug = entry.meta.slug;
         let html = std::fs::read_to_string(page.dist().join(format!("{slug}.html")))?;
-        for lesson in (entry.lessons)() {
+        for lesson in teaching::lessons_of(entry) {
             let title = lesson.title.replace('&', "&amp;").replace('>', "&gt;");
             ensure!(
                 html.contains(&title),

@@ -294,7 +294,7 @@ fn entry(slug: &str) -> Result<&'static Entry> {
 
 /// The first step of an explainer that asks a question, as a link.
 fn question_in(entry: &Entry) -> Option<String> {
-    (entry.lessons)().iter().find_map(|lesson| {
+    teaching::lessons_of(entry).iter().find_map(|lesson| {
         let step = lesson.steps.iter().find(|step| step.ask.is_some())?;
         Some(format!("#/{}?lesson={}.{}", entry.meta.slug, lesson.slug, step.name))
     })

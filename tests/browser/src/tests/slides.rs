@@ -32,7 +32,7 @@ fn all_slides_fit(page: &mut Page, slug: &str) -> Result<()> {
     page.reduced_motion()?;
     page.size(1024, 768)?;
     let entry = find(slug).context("an explainer")?;
-    let lessons = Outline::of((entry.lessons)()).main;
+    let lessons = Outline::of(teaching::lessons_of(entry)).main;
     let first = lessons.first().context("a lesson")?;
     page.goto(&format!(
         "{}?present#/{slug}?lesson={}.{}",

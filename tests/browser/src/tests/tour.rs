@@ -50,7 +50,7 @@ pub fn looks_right(page: &Page, what: &str) -> Result<()> {
 
 fn a_lesson_from_start_to_end(page: &mut Page) -> Result<()> {
     for entry in sample_explainers() {
-        let Some(lesson) = (entry.lessons)().first() else { continue };
+        let Some(lesson) = teaching::lessons_of(entry).first() else { continue };
         page.open(&format!("#/{}?lesson={}.1", entry.meta.slug, lesson.slug))?;
         for (step, it) in (1..).zip(lesson.steps) {
             page.wait_step(step)?;

@@ -48,7 +48,7 @@ impl View {
     /// Opens this view at a lesson's first question. Returns the URL suffix, which identifies the
     /// view in error messages.
     pub fn open(&self, page: &Page, entry: &Entry) -> Result<String> {
-        let asks = (entry.lessons)().iter().find_map(|lesson| {
+        let asks = teaching::lessons_of(entry).iter().find_map(|lesson| {
             let step = lesson.steps.iter().find(|step| step.ask.is_some())?;
             Some(format!("?lesson={}.{}", lesson.slug, step.name))
         });

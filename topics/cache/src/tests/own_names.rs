@@ -2,8 +2,8 @@
 
 use crate::key_names::KeyNames;
 use draw::scene::Shape;
-use explainer::snapshots::Screen;
 use explainer::{Player, View};
+use teaching::snapshots::Screen;
 
 /// At this moment, one entry is passing another on its way to the front.
 const FIGURE: &str = "#/cache?v=1&write=around&capacity=5&ttl=200&rate=80&clients=2&span=600&\

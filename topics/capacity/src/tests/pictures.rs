@@ -146,7 +146,7 @@ fn no_meter_of_an_order_touches_a_text() {
 /// others.
 #[test]
 fn pictures_of_every_lesson_step_can_be_read() {
-    for step in (crate::ENTRY.lessons)().iter().flat_map(|lesson| lesson.steps) {
+    for step in teaching::lessons_of(&crate::ENTRY).iter().flat_map(|lesson| lesson.steps) {
         let mut player = open(step.state);
         for moment in [player.now(), step.end().max(player.now())] {
             player.seek(moment);

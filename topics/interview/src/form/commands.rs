@@ -11,13 +11,13 @@ use crate::model::problem::Problem;
 use crate::model::question::Question;
 use crate::model::record::{LAST_VARIANT, Record, Seen, Step};
 use crate::model::trial::{Harm, Trial};
+use crate::model::versions;
 use crate::settings::Action;
 use crate::world::World;
 use designer::workbench;
 use draw::scene::Subject;
 use explainer::LinkAction;
 use explainer::form::{Command, CommandContext, Effect, Reveal, Select};
-use explainer::formats::interviews;
 
 pub fn carry_out(context: CommandContext<World>, command: &Command) -> Result<Effect, String> {
     let mut record = context.data.record.clone();
@@ -60,7 +60,7 @@ fn choose(record: &mut Record, command: &Command) -> Result<Effect, String> {
             let problem = Some(Problem::read(key)?);
             let sheet = std::mem::take(&mut record.sheet);
             *record = Record {
-                rules: interviews::TODAY,
+                rules: versions::TODAY,
                 problem,
                 sheet,
                 since_s: command.clock_s,
@@ -91,7 +91,7 @@ fn take_step(
         (("another", ""), _) => {
             let variant = record.variant % LAST_VARIANT + 1;
             *record = Record {
-                rules: interviews::TODAY,
+                rules: versions::TODAY,
                 problem: record.problem,
                 variant,
                 since_s: command.clock_s,

@@ -7,7 +7,7 @@ use super::estimates::Quantity;
 use super::problem::Problem;
 use super::question::Question;
 use super::reference;
-use explainer::formats::interviews::InterviewRules;
+use crate::model::versions::InterviewRules;
 use explainer::words::count;
 use sim::decimal;
 use sim::random::stream;

@@ -28,6 +28,7 @@ pub mod record;
 pub mod reference;
 pub mod report;
 pub mod trial;
+pub mod versions;
 
 /// The one of `all` that has this key, or a message that lists the keys.
 pub(crate) fn named<T: Copy>(

@@ -5,7 +5,7 @@ use super::decisions::{DecisionKind, content_of};
 use super::estimates::{bytes, rounded};
 use super::facts::Facts;
 use super::problem::{Problem, Profile};
-use explainer::formats::interviews::InterviewRules;
+use crate::model::versions::InterviewRules;
 use sim::random::stream;
 
 /// The interviewer has time for all questions that matter, and for this many more.

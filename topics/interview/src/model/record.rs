@@ -6,7 +6,7 @@ use super::facts::Facts;
 use super::problem::Problem;
 use super::question::Question;
 use super::trial::{Harm, Trial};
-use explainer::formats::interviews::{self, InterviewRules};
+use crate::model::versions::{self, InterviewRules};
 
 pub const LENGTH_S: u64 = 45 * 60;
 pub const LAST_VARIANT: u32 = 9_999;
@@ -145,7 +145,7 @@ pub struct Record {
 impl Default for Record {
     fn default() -> Record {
         Record {
-            rules: interviews::UNSTATED,
+            rules: versions::UNSTATED,
             problem: None,
             variant: 1,
             step: Step::Ask,

@@ -9,8 +9,8 @@ use super::goals::{Finding, Goal, Runs};
 use super::question::Question;
 use super::record::{Choice, Prediction, Record, Seen};
 use super::trial::{self, Outcome, Trial};
+use crate::model::versions::InterviewRules;
 use designer::model::Standing;
-use explainer::formats::interviews::InterviewRules;
 
 /// The report's list of what it cannot judge.
 pub fn not_judged(rules: InterviewRules) -> [&'static str; 5] {

@@ -7,10 +7,10 @@
 use super::sub_area;
 use crate::model::problem::Problem;
 use crate::model::record::Step;
+use crate::model::versions;
 use crate::world::{World, problem_subject};
 use draw::motion::{ease, lerp};
 use draw::scene::Token;
-use explainer::formats::interviews;
 use sim::{Micros, SECOND};
 use sketch::sizes::{CARD_CORNER, HAIRLINE, MEDIUM, THICK, THIN};
 use sketch::{
@@ -104,15 +104,12 @@ fn draw_steps(sketch: &mut Sketch, [title, bar, purposes]: [Area; 3]) {
         .label(Text::name("45 minutes, five steps, one report").optional(), Place::left_in(title));
     let parts = bar.columns(
         sketch.space.tiny,
-        STEPS.map(|(step, _)| Track::share(step.planned_minutes(interviews::TODAY) as f32)),
+        STEPS.map(|(step, _)| Track::share(step.planned_minutes(versions::TODAY) as f32)),
     );
     for ((step, purpose), part) in STEPS.into_iter().zip(parts) {
-        let text = Text::new(&format!(
-            "{}, {} min",
-            step.title(),
-            step.planned_minutes(interviews::TODAY)
-        ))
-        .or(step.title());
+        let text =
+            Text::new(&format!("{}, {} min", step.title(), step.planned_minutes(versions::TODAY)))
+                .or(step.title());
         sketch.labelled_bar(
             part,
             Look::Plain,

@@ -9,9 +9,9 @@ use crate::model::question::Question;
 use crate::model::record::{LENGTH_S, Record};
 use crate::model::report::{Report, time_taken};
 use crate::model::trial::Harm;
+use crate::model::versions::InterviewRules;
 use designer::model::{Metric, Standing, Unit, WHOLE};
 use draw::scene::Token;
-use explainer::formats::interviews::InterviewRules;
 use sketch::sizes::{
     BADGE_RADIUS, CARD_CORNER, CELL_CORNER, DOT_RADIUS, HAIRLINE, ICON, LINE_HEIGHT, MARK_ARM,
     THICK, THIN,

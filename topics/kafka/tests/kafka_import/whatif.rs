@@ -98,7 +98,7 @@ fn the_answers_for_the_example_follow_from_its_timeouts_and_fit_any_width() {
 fn the_simulator_agrees_with_the_findings() {
     use crate::suite::operator::value;
     let (_, inquiry) = answer(read(IMPORTS[0].example));
-    let mut player = explainer::snapshots::first_view(&crate::ENTRY);
+    let mut player = teaching::snapshots::first_view(&crate::ENTRY);
     let imported = read(IMPORTS[0].example).found.with_real_defaults(&*player, &[]);
     assert!(player.use_imported_data(imported).is_empty());
 

@@ -8,7 +8,6 @@ use crate::subjects::SubjectKind;
 use crate::types::*;
 use crate::world::World;
 use draw::scene::Subject;
-use explainer::prose::{Piece, bracketed};
 use explainer::words::milliseconds_number;
 use explainer::{Verdict, View};
 
@@ -78,11 +77,9 @@ fn ops_of_counterexample(world: &World, check: u32) -> Vec<OpId> {
     else {
         return Vec::new();
     };
-    // The explanation mentions operations as links in square brackets.
-    let ids = why.match_indices('[').filter_map(|(at, _)| match bracketed(&why[at..])? {
-        (Piece::About(_, target), _) => index(Subject::read(target, &[SubjectKind::Op.key()])?),
-        _ => None,
-    });
+    // The explanation links to each operation, as in `[operation 7](op-7)`.
+    let targets = why.split("](").skip(1).filter_map(|rest| rest.split(')').next());
+    let ids = targets.filter_map(|target| index(Subject::read(target, &[SubjectKind::Op.key()])?));
     let mut known: Vec<OpId> = Vec::new();
     for id in ids.filter(|id| world.op(*id).is_some()) {
         if !known.contains(&id) {

@@ -11,10 +11,13 @@ use crate::model::level::{self, Level};
 use crate::settings::{ReadRepair, Settings};
 use crate::types::*;
 use crate::world::World;
-use explainer::{Explainer, Player, SettingsSchema, Simulation, lesson::archive, revision};
+use explainer::{Explainer, Player, SettingsSchema, Simulation, revision};
 use link::{Complaint, Link};
 use serde::Serialize;
 use sim::Micros;
+
+/// Finds the run of a lesson's step, by their names. A topic cannot read its lessons itself.
+pub type RunOfStep = fn(&str, usize) -> Option<Link>;
 
 /// It is serialised as JSON for the recorder, which relies on the names of its fields.
 #[derive(Default, Serialize)]
@@ -122,8 +125,8 @@ struct Transit {
 impl Script {
     /// Runs a link in the model, and returns its script, or why Cassandra cannot run it. `text` is
     /// a URL, its fragment, or only the fragment's query.
-    pub fn of(text: &str) -> Result<Script, String> {
-        let link = read_link(text)?;
+    pub fn of(text: &str, run_of_step: RunOfStep) -> Result<Script, String> {
+        let link = read_link(text, run_of_step)?;
         let player = open(&link)?;
         let mut settings = Settings::new();
         for index in 0..Settings::SCHEMA.len() {
@@ -169,7 +172,7 @@ fn open(link: &Link) -> Result<Box<dyn Player>, String> {
 }
 
 /// Parses a link to a single run of this topic. A link to a lesson's step gives that step's run.
-fn read_link(text: &str) -> Result<Link, String> {
+fn read_link(text: &str, run_of_step: RunOfStep) -> Result<Link, String> {
     let fragment = match text.split_once('#') {
         Some((_, fragment)) => format!("#{fragment}"),
         None if text.contains('?') => format!("#/{}", text.trim_start_matches('/')),
@@ -190,10 +193,8 @@ fn read_link(text: &str) -> Result<Link, String> {
     if let Some((slug, number)) = &link.lesson
         && !revision::names_run(&link)
     {
-        return match archive::step_named(&crate::ENTRY, slug, *number) {
-            Some(step) => Ok(step.link()),
-            None => Err(format!("lesson={slug}.{number}: no such step; see REFERENCE.md")),
-        };
+        let why = format!("lesson={slug}.{number}: no such step; see REFERENCE.md");
+        return run_of_step(slug, *number).ok_or(why);
     }
     Ok(link)
 }

@@ -2,13 +2,13 @@
 //! defaults for those, so the simulation must use the same.
 
 use super::Imported;
-use crate::player::SettingsAccess;
+use crate::Player;
 
 impl Imported {
     /// Adds the real system's default for each setting that the paste does not state, or the
     /// model's where there is none. The settings with the indices `kept` stay as they are in the
     /// run.
-    pub fn with_real_defaults(mut self, run: &dyn SettingsAccess, kept: &[usize]) -> Imported {
+    pub fn with_real_defaults(mut self, run: &dyn Player, kept: &[usize]) -> Imported {
         let mut values = Vec::new();
         let mut unstated = Vec::new();
         for (index, spec) in run.schema().iter().enumerate() {

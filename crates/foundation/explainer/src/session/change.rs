@@ -8,7 +8,7 @@
 use super::checkpoints::{Checkpoints, MOST_CHECKPOINTS};
 use super::replay::Replay;
 use super::{CHECKPOINT_SECONDS, Session};
-use crate::player::{Change, DataAccess, Timeline};
+use crate::player::{Change, Editor, Timeline};
 use crate::{Explainer, OwnData, SettingsSchema};
 use link::{Complaint, MAX_ACTIONS, call};
 use sim::Micros;

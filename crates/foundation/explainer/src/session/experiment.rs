@@ -7,14 +7,13 @@
 //! A *scripted* action is one of the topic's opening demonstration, `Meta::first`. It is also
 //! skipped if it would override a setting that the user has changed.
 
-use super::{Session, setting_at};
-use crate::extras::early_meta;
+use super::{Session, setting_at, short_meta};
 use crate::settings::SettingKey;
 use crate::{Explainer, LinkAction, SettingsSchema};
 use sim::Micros;
 
 fn is_scripted<E: Explainer>(at: Micros, action: &E::Action) -> bool {
-    early_meta::<E>().first_link().actions.contains(&(at, action.to_link()))
+    short_meta::<E>().first_link().actions.contains(&(at, action.to_link()))
 }
 
 impl<E: Explainer> Session<E> {
@@ -84,9 +83,5 @@ impl<E: Explainer> Session<E> {
             self.history.replace_actions(possible.clone());
         }
         self.actions = possible;
-    }
-
-    pub(super) fn skipped_action_count(&self) -> usize {
-        self.history.actions().len().saturating_sub(self.actions.len())
     }
 }

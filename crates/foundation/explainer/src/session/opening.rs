@@ -5,13 +5,13 @@
 //! and the rest applies.
 
 use super::checkpoints::Checkpoints;
+use super::extras::AsPlayer;
 use super::{DEFAULT_SEED, LEFT_OUT, Session, action_complaint, is_user_supplied, no_such_setting};
 use crate::overlay::{self, Overlay};
-use crate::player::SubjectAccess;
 use crate::settings::SettingKey;
 use crate::{
-    Explainer, Opened, Opening, OwnData, Parts, SettingRules, SettingSpec, SettingsSchema,
-    link_parsers, pasted, revision,
+    Explainer, OwnData, Parts, PlainOpened, PlainOpening, PlainPlayer, SettingRules, SettingSpec,
+    SettingsSchema, link_parsers, pasted, revision,
 };
 use link::{Complaint, Link, call, shorten};
 use sim::Micros;
@@ -29,7 +29,7 @@ pub(super) struct SessionOpening<E: Explainer> {
 
 impl<E: Explainer> SessionOpening<E> {
     /// `data` is the user's own data, if there is some that the link may be too small for.
-    pub fn new(link: &Link, mut data: E::Data) -> Self {
+    pub fn new(link: &Link, mut data: E::Data, as_player: Option<&'static AsPlayer<E>>) -> Self {
         let mut complaints = Vec::new();
         let mut overlay = Overlay::default();
         let settings = read_parameters::<E>(link, &mut data, &mut overlay, &mut complaints);
@@ -41,6 +41,7 @@ impl<E: Explainer> SessionOpening<E> {
         let world = E::named(&settings, seed, &data, &overlay.names);
         let mut session = Session {
             pending: None,
+            as_player,
             settings,
             seed,
             data,
@@ -78,7 +79,8 @@ impl<E: Explainer> SessionOpening<E> {
         if let Some(id) = follow
             && session.follow.is_none()
         {
-            let example = match session.followable().first() {
+            let followable = session.extras().map(|run| run.followable()).unwrap_or_default();
+            let example = match followable.first() {
                 Some(first) => format!(", such as {}", first.word()),
                 None => String::new(),
             };
@@ -89,7 +91,7 @@ impl<E: Explainer> SessionOpening<E> {
     }
 }
 
-impl<E: Explainer> Opening for SessionOpening<E> {
+impl<E: Explainer> PlainOpening for SessionOpening<E> {
     fn step(&mut self) -> bool {
         self.session.step(&mut self.complaints)
     }
@@ -98,7 +100,7 @@ impl<E: Explainer> Opening for SessionOpening<E> {
         self.session.stage_progress()
     }
 
-    fn finish(self: Box<Self>) -> Opened {
+    fn finish_plain(self: Box<Self>) -> PlainOpened {
         let (session, complaints) = self.into_session();
         (Box::new(session), complaints)
     }

@@ -2,9 +2,10 @@
 
 use crate::formatting;
 use crate::variant::{Variant, followed_by_unit, singular};
-use explainer::lesson::authoring::{is_plain_number, number_in};
-use explainer::{Predict, Readout};
+use explainer::Readout;
 use quantity::{Dimension, Notation, Unit};
+use teaching::Predict;
+use teaching::lesson::authoring::{is_plain_number, number_in};
 
 // Words that are units only in some fields. Each string lists the spellings of one unit.
 const METRES: &[(&str, Unit)] = &[

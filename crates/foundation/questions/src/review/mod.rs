@@ -12,10 +12,11 @@ use crate::{
     roles,
 };
 use draw::scene::Scene;
-use explainer::snapshots::Screen;
-use explainer::{Entry, Parts, Player, Readout, View, handout};
+use explainer::{Entry, Parts, Player, Readout, View};
 use link::Link;
 use sim::Micros;
+use teaching::handout;
+use teaching::snapshots::Screen;
 
 const SCREENS: [Screen; 2] = [DESK, PHONE];
 /// How many frames of the first second after a press are compared.

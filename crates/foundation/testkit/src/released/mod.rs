@@ -10,10 +10,11 @@ pub use steps::{every_released_step_keeps_its_run_and_its_question, is_released_
 
 use crate::files;
 use crate::steps::open;
-use explainer::lesson::archive;
-use explainer::{Player, Registration, Verdict, handout, revision};
+use explainer::{Player, Registration, Verdict, revision};
 use record::{Record, Values};
 use sim::digest;
+use teaching::handout;
+use teaching::lesson::archive;
 
 const LINKS: &str = "tests/released_links.txt";
 /// The values that each link shows, as a `Record`.

@@ -6,8 +6,9 @@
 use crate::files;
 use crate::screen::assert_none;
 use crate::steps::steps;
-use explainer::lesson::archive;
-use explainer::{Registration, Step};
+use explainer::Registration;
+use teaching::Step;
+use teaching::lesson::archive;
 
 const STEPS: &str = "tests/released_steps.txt";
 /// The step that a link opens if it names no lesson.

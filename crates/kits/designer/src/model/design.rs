@@ -9,7 +9,7 @@ use super::kinds::Kind;
 use super::options::{Key, Spec};
 use super::topology::{Parts, contains};
 use super::units::{Unit, WHOLE};
-use explainer::formats::designs::DesignRules;
+use crate::model::versions::DesignRules;
 use sim::{MS, Micros, SECOND};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]

@@ -39,6 +39,7 @@ mod report;
 mod text;
 mod topology;
 mod units;
+mod versions;
 mod wiring;
 
 pub use analyses::{Analysis, BreakEach, Breakage, FindLimit, Limit, Outcome, Trial};

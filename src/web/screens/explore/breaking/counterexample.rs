@@ -13,10 +13,10 @@ use crate::web::dom::signal::State;
 use crate::web::state::{PageState, use_page};
 use crate::web::widgets::words::Paragraph;
 use explainer::Verdict;
-use explainer::prose::with_links_only;
 use explainer::words::{capitalised, count};
 use failure_search::{Counterexample, DescribedStep, Offer, RUNS};
 use leptos::prelude::*;
+use teaching::prose::with_links_only;
 
 const CROSS: &str = "✕";
 

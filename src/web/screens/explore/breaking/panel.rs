@@ -81,7 +81,7 @@ pub fn Panel(breaking: Breaking, planner: Planner) -> impl IntoView {
     let page = use_page();
     let own_run = StoredValue::new_local(page.try_update(PageState::set_aside).flatten());
     // Every search starts from the reader's own run, and not from a counterexample.
-    let input = StoredValue::new_local(page.with_untracked(|state| state.run().version()));
+    let input = StoredValue::new_local(page.extras().with_untracked(|run| run.version()));
     let searching = Searching {
         report: State::new(Report::default()),
         is_cancelled: State::new(false),

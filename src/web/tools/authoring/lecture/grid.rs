@@ -8,8 +8,8 @@ use super::thumbnail::SlideThumbnail;
 use crate::learning::writing::Writing;
 use crate::web::dom::notice;
 use crate::web::dom::signal::State;
-use explainer::lesson::own;
 use leptos::prelude::*;
+use teaching::lesson::own;
 
 /// A file may have more steps than a lecture can. Enough of them are shown to remove some.
 const MOST_SHOWN: usize = 2 * own::MOST_STEPS;

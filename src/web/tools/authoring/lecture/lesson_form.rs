@@ -3,9 +3,9 @@
 use super::super::desk::use_desk;
 use super::super::fields::{TextArea, TextField};
 use crate::web::dom::signal::State;
-use explainer::lesson::draft::Draft;
-use explainer::lesson::{IN_PRACTICE, RECAP, is_language_tag};
 use leptos::prelude::*;
+use teaching::lesson::draft::Draft;
+use teaching::lesson::{IN_PRACTICE, RECAP, is_language_tag};
 
 #[component]
 pub fn LessonForm(draft: Draft) -> impl IntoView {

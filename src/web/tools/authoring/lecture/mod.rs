@@ -16,7 +16,6 @@ use crate::web::dom::browser;
 use crate::web::dom::owned::{effect, listen};
 use crate::web::dom::remount::Remount;
 use crate::web::state::work::Durability;
-use explainer::lesson::own;
 use explainer::words::count;
 use grid::Grid;
 use leptos::prelude::*;
@@ -24,6 +23,7 @@ use leptos::{ev, html};
 use lesson_form::LessonForm;
 use menus::{DownloadMenu, LectureBar, PresentButton};
 use slide_form::SlideForm;
+use teaching::lesson::own;
 
 #[component]
 pub fn LecturePage() -> impl IntoView {

@@ -16,11 +16,12 @@ use crate::web::loading::{Lazy, Missing, topics};
 use crate::web::tools::drop_down::DropDown;
 use crate::web::widgets::modal::{Modal, Sheet};
 use crate::web::widgets::search;
-use explainer::lesson::Outline;
-use explainer::lesson::draft::DraftStep;
-use explainer::{Entry, Lesson, StepName};
+use explainer::Entry;
 use leptos::html;
 use leptos::prelude::*;
+use teaching::lesson::Outline;
+use teaching::lesson::draft::DraftStep;
+use teaching::{Lesson, StepName};
 
 const TITLE: &str = "Add a step from any topic";
 /// The search begins when the teacher has not typed for this many milliseconds.
@@ -50,7 +51,7 @@ struct Candidate {
 
 /// A group for each lesson of a topic.
 fn chapters_of(entry: &Entry) -> Vec<Group> {
-    let outline = Outline::of((entry.lessons)());
+    let outline = Outline::of(teaching::lessons_of(entry));
     outline.main.iter().chain(outline.in_short).chain(outline.deeper).map(chapter).collect()
 }
 
@@ -81,7 +82,7 @@ async fn search_steps(query: &str) -> Result<Vec<Group>, Missing> {
         let entry = use_desk().load_topic(&link.slug).await.ok_or(Missing)?;
         best_topic.get_or_insert(entry);
         let step = link.lesson.and_then(|(slug, number)| {
-            let lesson = (entry.lessons)().iter().find(|lesson| lesson.slug == slug)?;
+            let lesson = teaching::lessons_of(entry).iter().find(|lesson| lesson.slug == slug)?;
             // A hit for a whole lesson names step 1, which may be archived.
             let step = lesson.live_step(StepName(number)).or(lesson.steps.first())?;
             Some(DraftStep::referring_to(lesson, step))

@@ -11,9 +11,9 @@ use crate::learning::writing::{Writing, pages_of};
 use crate::web::dom::notice;
 use crate::web::dom::remount::Remount;
 use crate::web::loading::topics;
-use explainer::lesson::StepKind;
-use explainer::lesson::draft::DraftStep;
 use leptos::prelude::*;
+use teaching::lesson::StepKind;
+use teaching::lesson::draft::DraftStep;
 
 #[component]
 pub fn SlideForm() -> impl IntoView {

@@ -10,12 +10,12 @@ use crate::web::dom::signal::State;
 use crate::web::dom::visit::use_visit;
 use crate::web::dom::{browser, site};
 use draw::theme::Theme;
-use explainer::lesson::StepKind;
-use explainer::lesson::draft::DraftStep;
-use explainer::prose::{self, blocks};
 use gloo_timers::future::TimeoutFuture;
 use leptos::prelude::*;
 use std::collections::VecDeque;
+use teaching::lesson::StepKind;
+use teaching::lesson::draft::DraftStep;
+use teaching::prose::{self, blocks};
 
 /// Enough for a full lecture and two topics in the picker.
 const MOST_PICTURES: usize = 200;

@@ -11,10 +11,10 @@ use crate::web::dom::browser;
 use crate::web::dom::owned::{Timer, effect};
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
-use explainer::figure::{ControlKind, MOST_CONTROLS, Offered};
-use explainer::lesson::Control;
 use leptos::prelude::*;
 use leptos::{ev, html};
+use teaching::figure::{ControlKind, MOST_CONTROLS, Offered};
+use teaching::lesson::Control;
 
 /// The state that the components of this section share.
 #[derive(Clone, Copy)]

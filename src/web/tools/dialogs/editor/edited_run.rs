@@ -7,9 +7,9 @@ use crate::web::dom::signal::State;
 use crate::web::loading::{Lazy, Missing};
 use crate::web::state::{Host, PageContext, PaneKind, Side, provide_page};
 use explainer::Parts;
-use explainer::snapshots::Screen;
 use leptos::prelude::*;
 use link::Link;
+use teaching::snapshots::Screen;
 
 /// Computes the run of the current draft, and provides it as the page of its children.
 #[component]

@@ -16,10 +16,10 @@ use super::times::Times;
 use crate::export::draft::{CAPTION, Content, Note};
 use crate::web::state::arrival::{self, Arrival};
 use crate::web::state::use_page;
-use explainer::figure::MOST_CAPTION_LETTERS;
 use explainer::overlay::{self, MOST_NOTE_LETTERS, NOTE_KEY};
 use leptos::html;
 use leptos::prelude::*;
+use teaching::figure::MOST_CAPTION_LETTERS;
 
 #[component]
 pub fn EditPane() -> impl IntoView {
@@ -28,7 +28,7 @@ pub fn EditPane() -> impl IntoView {
     let left_out = page.with_untracked(|state| state.run().data_missing_from_link());
     let warning =
         left_out.map(|what| format!("Too large for a link, and so not in the figure: {what}."));
-    let has_shop = page.with_untracked(|state| state.run().has_shop());
+    let has_shop = page.extras().with_untracked(|run| run.has_shop()) == Some(true);
     let run = NamedRun::new(editor);
     view! {
         {warning.map(|text| view! { <p class="warning">{text}</p> })}
@@ -100,7 +100,7 @@ fn OwnNumbers() -> impl IntoView {
 
 #[component]
 fn Names() -> impl IntoView {
-    let groups = use_page().with_untracked(|state| state.run().name_groups());
+    let groups = use_page().extras().with_untracked(|run| run.name_groups())?;
     if groups.is_empty() {
         return None;
     }

@@ -3,9 +3,9 @@
 use crate::web::dom::{browser, hosting, site};
 use crate::web::loading;
 use crate::web::state::PageContext;
-use explainer::Lesson;
 use link::Link;
 use link::frame::{self, Frame};
+use teaching::Lesson;
 
 /// A sentence on how much the figure downloads in a post, from the build's `figures.txt`.
 ///

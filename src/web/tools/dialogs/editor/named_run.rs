@@ -8,17 +8,17 @@ use super::state::{Editor, debounced_signal};
 use crate::export::draft::{Draft, Note, apply_renames};
 use crate::web::dom::owned::{Tasks, effect};
 use crate::web::dom::signal::{State, Trigger};
-use explainer::figure::choice::{self, ChoiceButton};
-use explainer::figure::{self, Figure, readouts};
 use explainer::words::capitalised;
-use explainer::{Kind, Player};
+use explainer::{Kind, PlainPlayer, Player};
 use leptos::prelude::*;
+use teaching::figure::choice::{self, ChoiceButton};
+use teaching::figure::{self, Figure, readouts};
 
 /// The handle to that run. Its methods return defaults until the run has been computed.
 #[derive(Clone, Copy)]
 pub struct NamedRun {
     editor: Editor,
-    player: StoredValue<Option<Box<dyn Player>>, LocalStorage>,
+    player: StoredValue<Option<Box<dyn PlainPlayer>>, LocalStorage>,
     /// Notifies whenever `player` is replaced.
     computed: Trigger,
 }
@@ -47,8 +47,9 @@ impl NamedRun {
             Tasks::new().spawn(async move {
                 let Some(opened) = editor.compute(&link, progress).await else { return };
                 let player = opened.runs.into_first();
-                editor.renames.set(renames(&*player));
-                self.update_labels(&*player);
+                let Some(run) = player.extras() else { return };
+                editor.renames.set(renames(run));
+                self.update_labels(run);
                 self.player.try_set_value(Some(player));
                 self.computed.notify();
             });
@@ -60,7 +61,8 @@ impl NamedRun {
     fn update_labels(self, player: &dyn Player) {
         // A control is unchanged if the previous run or the page's run offers exactly that control.
         let mut defaults = untrack(|| self.with_player(figure::offered));
-        defaults.extend(self.editor.page.run().with_untracked(figure::offered).unwrap_or_default());
+        defaults
+            .extend(self.editor.page.extras().with_untracked(figure::offered).unwrap_or_default());
         let offered_now = figure::offered(player);
 
         let mut controls = self.editor.draft.get_untracked().controls;
@@ -80,7 +82,7 @@ impl NamedRun {
     fn with_player<T: Default>(self, read: impl FnOnce(&dyn Player) -> T) -> T {
         self.computed.track();
         self.player
-            .try_with_value(|player| Some(read(player.as_deref()?)))
+            .try_with_value(|player| Some(read(player.as_ref()?.extras()?)))
             .flatten()
             .unwrap_or_default()
     }

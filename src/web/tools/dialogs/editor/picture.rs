@@ -3,8 +3,9 @@
 use super::inputs::{Heading, Toggle};
 use super::state::use_editor;
 use crate::export::draft::Draft;
-use explainer::{Part, Picture};
+use explainer::Part;
 use leptos::prelude::*;
+use teaching::Picture;
 
 #[component]
 pub fn PictureChoice() -> impl IntoView {

@@ -14,11 +14,11 @@ use crate::web::dom::{browser, site};
 use crate::web::paint::canvas::Fit;
 use crate::web::state::Side;
 use crate::web::widgets::stage::{Diagram, Stage};
-use explainer::Picture;
 use leptos::html;
 use leptos::prelude::*;
 use link::frame::{self, Frame};
 use sim::decimal;
+use teaching::Picture;
 
 const WIDE_WIDTH: u32 = 824;
 const PHONE_WIDTH: u32 = 366;

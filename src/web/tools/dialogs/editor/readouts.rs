@@ -5,8 +5,8 @@ use super::inputs::{Heading, Mistake};
 use super::named_run::NamedRun;
 use super::state::use_editor;
 use crate::web::dom::owned::effect;
-use explainer::figure::MOST_READOUTS;
 use leptos::prelude::*;
+use teaching::figure::MOST_READOUTS;
 
 #[component]
 pub fn Readouts(run: NamedRun) -> impl IntoView {

@@ -14,10 +14,10 @@ use crate::web::state::PageState;
 use crate::web::state::work::{change_work, with_work_untracked};
 use crate::work::figure::{Drafts, REQUESTED};
 use crate::work::{Item, Kind};
-use explainer::figure::Figure;
-use explainer::lesson::own;
 use link::Link;
 use sim::Micros;
+use teaching::figure::Figure;
+use teaching::lesson::own;
 
 /// The pasted code whose page is opening.
 #[derive(Default)]

@@ -10,17 +10,18 @@ use super::upload;
 use crate::export::destinations::{DESTINATIONS, Destination, Form, MarkdownPicture};
 use crate::export::draft::{CAPTION, Content, Draft, apply_renames};
 use crate::export::hosted::Upload;
+use crate::state::Topic;
 use crate::web::dom::owned::{Timer, effect};
 use crate::web::dom::signal::State;
 use crate::web::dom::visit::use_visit;
 use crate::web::state::{OpenedLink, PageContext, open_link};
 use crate::web::tools::export::Tab;
 use crate::work::Item;
-use explainer::{Lesson, figure};
 use leptos::html::{self, ElementType};
 use leptos::prelude::*;
 use link::Link;
 use link::frame::{Frame, Show};
+use teaching::{Lesson, figure};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 
@@ -272,7 +273,7 @@ impl Editor {
 
     /// Computes a run in slices. It stops when `progress` is disposed.
     pub async fn compute(self, link: &Link, progress: State<Option<u8>>) -> Option<OpenedLink> {
-        open_link(self.page.entry()?, None, link, Vec::new(), progress).await
+        open_link(Topic::WithExtras(self.page.entry()?), None, link, Vec::new(), progress).await
     }
 }
 

@@ -3,9 +3,9 @@
 use super::inputs::{Row, Switch};
 use super::state::{Editor, use_editor};
 use crate::export::draft::Draft;
-use explainer::figure::Opens;
 use leptos::prelude::*;
 use sim::{Micros, time};
+use teaching::figure::Opens;
 
 /// A slider has this many positions for each second of watching.
 const POSITIONS_PER_SECOND: u64 = 10;

@@ -23,8 +23,9 @@ use draw::palette::{Counts, Palette};
 use draw::scene::Token;
 use draw::sheet::Sheet;
 use draw::theme::Theme;
-use explainer::{Lesson, Parts, Player, Step, handout};
+use explainer::{Parts, Player};
 use sim::{Micros, time};
+use teaching::{Lesson, Step, handout};
 use web_sys::Blob;
 
 /// The largest size of a film's file, in bytes.
@@ -176,7 +177,10 @@ impl FilmedRuns {
         for player in runs.iter_mut() {
             shot.go_to(&mut **player);
         }
-        export::sheet(&mut NamedRun::all(&names, runs), &options)
+        export::sheet(
+            &mut NamedRun::all(&names, runs.iter_mut().map(|run| &mut **run as _)),
+            &options,
+        )
     }
 }
 

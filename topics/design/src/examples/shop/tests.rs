@@ -3,7 +3,7 @@
 
 use explainer::Player;
 use explainer::form::Command;
-use explainer::lesson::Condition;
+use teaching::lesson::Condition;
 
 fn open(query: &str) -> Box<dyn Player> {
     testkit::steps::open(&crate::REGISTRATION, query).0

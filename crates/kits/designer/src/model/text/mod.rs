@@ -17,11 +17,11 @@ use super::arrangement::{Arrangement, MAX_NOTES, Spot, too_many_notes};
 use super::design::{Design, Fault, Part, Trouble, Wire, WireMode};
 use super::kinds::Kind;
 use super::topology;
-use explainer::formats::designs::{self, DesignRules};
+use crate::model::versions::{self, DesignRules};
 use lines::{Join, Line, PartLine, read_line, write_joins};
 use std::ops::Range;
 
-pub use designs::VERSION;
+pub use versions::VERSION;
 
 pub const MOST_BYTES: usize = 4_000;
 pub const MOST_PARTS: usize = 40;
@@ -206,7 +206,7 @@ pub fn read(text: &str) -> Reading {
     }
     // A text without parts is yet to be written, so it keeps today's rules.
     if !part_lines.is_empty() {
-        apply_rules(&mut reading.design, designs::rules_of(stated_version));
+        apply_rules(&mut reading.design, versions::rules_of(stated_version));
     }
     // Now that all parts are known, resolve the names in arrows, faults and positions.
     for (from, part) in part_lines.iter().enumerate() {
