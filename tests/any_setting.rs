@@ -7,7 +7,11 @@
 use explainer::{Entry, Kind, Player, SettingSpec};
 use moving_parts::explainers::REGISTRY;
 use moving_parts::state::PageState;
-use moving_parts::state::run_on::{StepResult, awaited_results};
+use moving_parts::state::explore::demonstration;
+use moving_parts::state::explore::story;
+use moving_parts::state::steps::attempt;
+use moving_parts::state::steps::run_on;
+use moving_parts::state::steps::run_on::{StepResult, awaited_results};
 use moving_parts::state::tests::open;
 use questions::{Plan, Question, Scale, roles};
 use sim::random::{Stream, stream};
@@ -55,14 +59,14 @@ fn other_value(random: &mut Stream, spec: &SettingSpec, present: i64) -> Option<
 }
 
 fn change_a_setting(random: &mut Stream, state: &mut PageState) {
-    let run = state.run();
+    let run = state.extras().unwrap();
     let effective: Vec<_> = (0..run.schema().len()).filter(|it| run.setting_matters(*it)).collect();
     let main: Vec<_> = effective.iter().copied().filter(|it| !run.is_setting_folded(*it)).collect();
     let offered = if random.below(3) == 0 || main.is_empty() { effective } else { main };
     let Some(index) = pick(random, &offered) else { return };
     let spec = run.schema()[index].limited_to(run.setting_limit(index));
     if let Some(value) = other_value(random, &spec, run.setting_value(index)) {
-        state.choose_setting(index, value);
+        demonstration::choose_setting(state, index, value);
         state.end_series();
     }
 }
@@ -88,19 +92,20 @@ fn settings_of(run: &dyn Player) -> Vec<i64> {
 fn story_faults(question: &Question, state: &mut PageState) -> Vec<String> {
     let Some(story) = &question.story else { return Vec::new() };
     let earlier = question.without_setup(&state.link().actions);
-    let settings = settings_of(state.run());
+    let settings = settings_of(state.extras().unwrap());
     let before = link::write(&state.address());
-    state.play_story();
+    story::play_story(state);
 
     let mut faults: Vec<_> =
         state.messages.all().iter().map(|it| format!("{}: {}", it.part, it.why)).collect();
     let has_actions = !question.without_setup(&story.link.actions).is_empty();
-    if has_actions && !question.is_story_in(state.run()) {
+    if has_actions && !question.is_story_in(state.extras().unwrap()) {
         faults.push("the story is missing".into());
     }
     let keeps_actions = earlier.iter().all(|action| state.link().actions.contains(action));
-    let keeps_settings = settings == settings_of(state.run()) || !story.link.parts.is_empty();
-    match state.overruled_notice() {
+    let keeps_settings =
+        settings == settings_of(state.extras().unwrap()) || !story.link.parts.is_empty();
+    match story::overruled_notice(state) {
         // A role or a shorter story may make this unnecessary.
         Some(notice) => println!("{before}\n    {notice}"),
         None if keeps_actions && keeps_settings => {}
@@ -114,9 +119,9 @@ fn chart_faults(question: &'static Question, state: &mut PageState) -> Vec<Strin
     if question.story.is_some() || question.run.play {
         state.pause_at(state.runs.end());
     }
-    let entry = state.entry;
+    let entry = state.topic.entry().unwrap();
     handout::refine(&mut **state.runs.first_mut());
-    let run = state.run();
+    let run = state.extras().unwrap();
 
     let mut faults = Vec::new();
     for setting in question.charted_settings() {
@@ -158,7 +163,7 @@ fn every_question_holds_at_any_setting() {
             let mut found = story_faults(question, &mut state);
             found.extend(chart_faults(question, &mut state));
             change_a_setting(&mut random, &mut state);
-            if question.story.is_none() || question.is_story_in(state.run()) {
+            if question.story.is_none() || question.is_story_in(state.extras().unwrap()) {
                 found.extend(chart_faults(question, &mut state));
             }
             let link = link::write(&state.address());
@@ -208,7 +213,7 @@ fn use_a_control(random: &mut Stream, step: &Step, state: &mut PageState) -> Opt
         }
         Input::Stops(stops) => {
             let position = random.below(stops.last() as u32 + 1) as usize;
-            state.attempt_anew(&|attempt| stops.choose(position, attempt));
+            attempt::attempt_anew(state, &|attempt| stops.choose(position, attempt));
             stops.action(position)
         }
         Input::Button { action } => {
@@ -230,12 +235,12 @@ fn step_schema(step: &Step) -> &'static [SettingSpec] {
 /// A result that the figure shows without “at least” is not only the start of a larger one.
 fn early_results(awaited: &[StepResult], state: &PageState) -> Vec<String> {
     let now = state.runs.now();
-    let (mut run, _) = state.run().open_beside(&state.run().link());
+    let (mut run, _) = state.extras().unwrap().open_beside(&state.extras().unwrap().link());
     let next_action = run.link().actions.iter().map(|(at, _)| *at).find(|at| *at > now);
     let end = next_action.map_or(run.end(), |at| at - 1);
 
     let mut faults = Vec::new();
-    for result in awaited.iter().filter(|result| !state.is_unfinished(**result)) {
+    for result in awaited.iter().filter(|result| !run_on::is_unfinished(state, **result)) {
         let mut values = Vec::new();
         for part in 0..=8 {
             run.seek(now + end.saturating_sub(now) * part / 8);
@@ -281,15 +286,15 @@ fn the_picture_of_each_row_has_the_numbers_of_its_cells() {
     for (address, entry, step) in figures() {
         let Some(table) = step.alternatives() else { continue };
         let mut state = open_figure(&address);
-        state.switch_fault(true);
+        attempt::switch_fault(&mut state, true);
         for (index, row) in table.rows.iter().enumerate() {
-            state.show_row(index);
+            attempt::show_row(&mut state, index);
             state.pause_at(state.lesson.step_end());
             handout::refine(&mut **state.runs.first_mut());
-            let readouts = state.run().readouts();
+            let readouts = state.extras().unwrap().readouts();
             let pictured = table.columns.iter().map(|(key, _)| {
                 let readout = readouts.iter().find(|readout| readout.key == key)?;
-                Some(state.qualified(readout.clone()))
+                Some(run_on::qualified(&state, readout.clone()))
             });
             let cells = table.cells(entry, index, state.lesson.attempt.as_ref().unwrap());
             assert_eq!(pictured.collect::<Vec<_>>(), cells, "{address}: {}", row.label);

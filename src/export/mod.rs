@@ -321,7 +321,6 @@ mod tests {
         {
             let mut player = player(&format!("#/quorum?figure.caption={}", link::encode(&caption)));
             for (width, height) in [(360, None), (640, Some(480)), (1920, Some(1080))] {
-                let entry = crate::explainers::find("quorum").unwrap();
                 let figure = Rc::new(figure::Describing::begin(&*player).finish());
                 let options = PictureOptions { height, ..PictureOptions::of_figure(figure, width) };
                 let sheet = drawn(&mut *player, &options);

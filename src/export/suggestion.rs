@@ -183,6 +183,7 @@ fn end_of_story(beside: &dyn Player, link: Link) -> Option<Micros> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::state::explore::story;
     use crate::state::tests::open;
     use sim::SECOND;
 
@@ -216,11 +217,11 @@ mod tests {
         let all = crate::explainers::REGISTRY.iter().flat_map(|entry| questions::of(entry));
         for question in testkit::tier::sample(all) {
             let mut state = open(&format!("#/{}?explore={}", question.run.slug, question.name));
-            state.play_story();
+            story::play_story(&mut state);
             state.finish_work();
             let (figure, run) = published(&state);
             assert_eq!(figure.mistakes(&*run), [], "{}", question.title);
-            if question.is_story_in(state.run()) {
+            if question.is_story_in(state.extras().unwrap()) {
                 let played = figure.step(&*run).link().actions;
                 assert_eq!(played, state.link().actions, "{}", question.title);
             }

@@ -172,8 +172,13 @@ mod tests {
     #[test]
     fn a_comparison_of_sheets_exports_both() {
         let state = crate::state::tests::open("#/capacity?sheet=x=3 TB&vs.sheet=x=4 TB");
-        let table =
-            of_topic(&["A", "B"].into_iter().zip(state.runs.iter()).collect::<Vec<_>>()).unwrap();
+        let table = of_topic(
+            &["A", "B"]
+                .into_iter()
+                .zip(state.runs.iter().filter_map(|run| run.extras()))
+                .collect::<Vec<_>>(),
+        )
+        .unwrap();
         assert_eq!(
             table.rows.iter().map(|row| [&row[0], &row[3]]).collect::<Vec<_>>(),
             [["A", "3 TB"], ["B", "4 TB"]]

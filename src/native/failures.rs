@@ -41,7 +41,7 @@ fn prepare(fragment: &str, kinds: &[&str]) -> Result<Search> {
     };
     let (run, more) = (entry.open)(&link);
     links::ensure_valid(&[complaints, more].concat())?;
-    let input = run.version().ok_or_else(|| Error::other("the run cannot be copied"))?;
+    let input = run.version();
     let kinds = if kinds.is_empty() {
         None
     } else {

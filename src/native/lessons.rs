@@ -61,7 +61,8 @@ fn unreadable_files(
 ) -> Vec<String> {
     let slug = topic.entry.meta.slug;
     let mut mistakes = Vec::new();
-    for mistake in library::read_bundle(slug, bundle, topic.guess).filter_map(Result::err) {
+    for mistake in library::read_bundle(slug, bundle, (topic.entry.guess)()).filter_map(Result::err)
+    {
         mistakes.push(format!("topics/{slug}/{lessons_folder}{mistake}"));
     }
     let file = library::QUESTIONS_FILE;

@@ -227,4 +227,10 @@ impl PageState {
             self.changes.add(&[Changed::Input]);
         }
     }
+
+    pub(super) fn note_chosen(&mut self, index: usize) {
+        if !self.chosen_settings.contains(&index) {
+            self.chosen_settings.push(index);
+        }
+    }
 }

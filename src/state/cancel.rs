@@ -1,7 +1,7 @@
 //! Cancels a heavy change, and goes back to the run from before it.
 
 use super::edits::{Edit, Edits, Snapshot};
-use super::run_on::Ending;
+use super::steps::run_on::Ending;
 use super::{Changed, PageState, place};
 use link::Link;
 use teaching::lesson::Attempt;
@@ -80,6 +80,10 @@ impl PageState {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::state::explore::asking;
+    use crate::state::explore::comparing;
+    use crate::state::explore::demonstration;
+    use crate::state::explore::story;
     use crate::state::tests::open;
     use explainer::player::HistoryDirection::Back;
     use sim::SECOND;
@@ -94,7 +98,7 @@ mod tests {
     }
 
     fn set_consumers(state: &mut PageState, count: i64) {
-        state.choose_setting(state.setting_index("consumers").unwrap(), count);
+        demonstration::choose_setting(state, state.setting_index("consumers").unwrap(), count);
     }
 
     #[test]
@@ -102,7 +106,7 @@ mod tests {
         let changes: [fn(&mut PageState); 5] = [
             |state| set_consumers(state, 4),
             |state| state.act("join"),
-            PageState::toggle_compare,
+            comparing::toggle_compare,
             |state| state.seek(5 * SECOND),
             |state| {
                 set_consumers(state, 4);
@@ -147,7 +151,7 @@ mod tests {
     #[test]
     fn a_setting_that_is_changed_while_a_question_opens_is_kept() {
         let mut state = open_heavy("#/kafka");
-        state.ask(&questions::of(state.topic.entry().unwrap())[1]);
+        asking::ask(&mut state, &questions::of(&kafka::ENTRY)[1]);
         assert!(state.runs.is_busy());
         set_consumers(&mut state, 7);
         state.finish_work();
@@ -161,7 +165,7 @@ mod tests {
             for waits_before_slider in [false, true] {
                 let mut state = open_heavy(&format!("#/kafka?explore=crash{fragment}"));
                 let partitions = state.setting_index("partitions").unwrap();
-                state.choose_setting(partitions, 7);
+                demonstration::choose_setting(&mut state, partitions, 7);
                 if waits_before_slider {
                     state.finish_work();
                 }
@@ -169,9 +173,9 @@ mod tests {
                 let setting = &question.settings[0];
                 let scale =
                     questions::Scale::of(question, setting, state.extras().unwrap(), None).unwrap();
-                state.choose_stop(&scale, 2);
+                asking::choose_stop(&mut state, &scale, 2);
                 assert!(state.runs.is_busy());
-                state.play_story();
+                story::play_story(&mut state);
                 state.finish_work();
 
                 assert_eq!(state.run().setting_value(partitions), 7, "{fragment}");

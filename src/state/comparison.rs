@@ -3,34 +3,35 @@
 //! The second run is the first one with *overrides*, which are `(key, value)` pairs as a link
 //! spells them. Each explainer suggests a comparison, for users who have changed nothing yet.
 
-use super::edits::{Edit, Snapshot};
 use super::runs::Overrides;
 use super::{Changed, PageState, Side};
 use explainer::player::SettingsAccess;
 use explainer::{Assignment, PlainPlayer, Player, SettingSpec};
-use link::{Complaint, Link};
-use questions::Scale;
+use link::Complaint;
 
 #[derive(Default)]
 pub struct Comparison {
     /// The run whose settings and text the user edits.
     pub side: Side,
     /// The settings that were changed in both runs when the comparison began.
-    on_both: Vec<Suggested>,
+    pub(super) on_both: Vec<Suggested>,
 }
 
 /// A setting for which a comparison suggests a value.
-struct Suggested {
+pub(super) struct Suggested {
     /// The setting's index in the schema.
-    index: usize,
-    spec: &'static SettingSpec,
-    value: i64,
+    pub index: usize,
+    pub spec: &'static SettingSpec,
+    pub value: i64,
     /// The value that the first run had when the suggestion was made.
-    current: i64,
+    pub current: i64,
 }
 
 /// The assigned settings, in the order of the schema.
-fn suggested(settings: &dyn SettingsAccess, assignments: &[Assignment]) -> Vec<Suggested> {
+pub(super) fn suggested(
+    settings: &dyn SettingsAccess,
+    assignments: &[Assignment],
+) -> Vec<Suggested> {
     let assigned = |(index, spec): (usize, &'static SettingSpec)| {
         Some(Suggested {
             index,
@@ -42,17 +43,17 @@ fn suggested(settings: &dyn SettingsAccess, assignments: &[Assignment]) -> Vec<S
     settings.schema().iter().enumerate().filter_map(assigned).collect()
 }
 
-fn suggested_for_second_run(settings: &dyn SettingsAccess) -> Vec<Suggested> {
+pub(super) fn suggested_for_second_run(settings: &dyn SettingsAccess) -> Vec<Suggested> {
     suggested(settings, &settings.suggested_comparison().second_run)
 }
 
-fn link_part(spec: &SettingSpec, value: i64) -> (String, String) {
+pub(super) fn link_part(spec: &SettingSpec, value: i64) -> (String, String) {
     (spec.key.to_string(), spec.write(value))
 }
 
 /// The settings that the explainer suggests for the second run. If the first run has them already,
 /// their defaults.
-fn suggestion(settings: &dyn SettingsAccess) -> Overrides {
+pub(super) fn suggestion(settings: &dyn SettingsAccess) -> Overrides {
     let suggested = suggested_for_second_run(settings);
     let first_run_has_them = suggested.iter().all(|setting| setting.value == setting.current);
     suggested
@@ -62,24 +63,6 @@ fn suggestion(settings: &dyn SettingsAccess) -> Overrides {
             link_part(setting.spec, value)
         })
         .collect()
-}
-
-/// Whether the suggestion would do nothing, or replace a choice that makes this run what it is.
-fn is_suggestion_unsuitable(settings: &dyn SettingsAccess) -> bool {
-    suggested_for_second_run(settings).iter().any(|setting| {
-        let replaces_choice =
-            setting.current != setting.spec.default && setting.current != setting.value;
-        !settings.setting_matters(setting.index) || replaces_choice
-    })
-}
-
-/// Overrides with which the second run is a copy of the first. A link without any would open the
-/// suggestion.
-fn unchanged(settings: &dyn SettingsAccess) -> Overrides {
-    match suggested_for_second_run(settings).first() {
-        Some(setting) => vec![link_part(setting.spec, setting.current)],
-        None => Vec::new(),
-    }
 }
 
 /// Those of the `wanted` settings that the second run can have. If there are none, the explainer's
@@ -116,106 +99,6 @@ impl PageState {
     /// The same run with its topic's extras.
     pub fn edited_extras(&self) -> Option<&dyn Player> {
         self.edited_run().extras()
-    }
-
-    /// Starts or ends a comparison. Ending it reverts the settings that starting it changed in both
-    /// runs, unless the user has edited them since.
-    pub fn toggle_compare(&mut self) {
-        self.edit(Edit::Run, None, PageState::switch_comparison);
-    }
-
-    /// Like `toggle_compare`, for Explore: it compares the runs before and after the latest change
-    /// of settings, or else two values of a setting of the question.
-    pub fn toggle_side_by_side(&mut self) {
-        if !self.edited_settings().is_empty() {
-            self.compare_with_before();
-        } else if !self.runs.wants_second()
-            && let Some(other) = self.other_answer()
-        {
-            self.edit(Edit::Run, None, |state| state.compare(other));
-        } else {
-            self.toggle_compare();
-        }
-    }
-
-    /// The question's first setting, at the end that is further from its present value.
-    fn other_answer(&self) -> Option<Overrides> {
-        let run = self.extras()?;
-        let question = self.question()?;
-        let scale = question
-            .settings
-            .iter()
-            .filter_map(|setting| Scale::of(question, setting, run, None))
-            .find(|scale| scale.has_effect(run))?;
-        let is_in_lower_half = 2 * scale.position(run)? < scale.stops.len();
-        let stop = if is_in_lower_half { scale.stops.last() } else { scale.stops.first() };
-        Some(scale.applied(stop?, run, Link::default()).parts)
-    }
-
-    /// Compares the run from before the latest change of settings with the current one, which has
-    /// the same actions.
-    pub fn compare_with_before(&mut self) {
-        let run = self.run();
-        let changed = |(index, value)| Suggested {
-            index,
-            spec: &run.schema()[index],
-            value,
-            current: run.setting_value(index),
-        };
-        let changed: Vec<_> = self.edited_settings().into_iter().map(changed).collect();
-        if changed.is_empty() {
-            return;
-        }
-        let Some(before) = self.before_latest_edit().and_then(Snapshot::version) else { return };
-
-        // The first run goes back to the former values, and the second gets the current ones.
-        self.edit(Edit::Run, None, |state| {
-            let now = state.runs.now();
-            state.runs.begin_replacing_first(before.begin(&state.run().link().actions));
-            state.seek(now);
-            let overrides = changed.iter().map(|setting| link_part(setting.spec, setting.current));
-            state.compare(overrides.collect());
-            state.comparison.on_both = changed;
-        });
-    }
-
-    fn switch_comparison(&mut self) {
-        if self.runs.wants_second() {
-            self.end_comparison();
-            for setting in std::mem::take(&mut self.comparison.on_both) {
-                if self.run().setting_value(setting.index) == setting.value {
-                    self.set_setting(Side::First, setting.index, setting.current);
-                }
-            }
-            return;
-        }
-
-        let user_chose_settings = !self.chosen_settings.is_empty();
-        if user_chose_settings || (!self.is_first_view() && is_suggestion_unsuitable(self.run())) {
-            // The user's own question is compared with itself, until they say what is to differ.
-            self.compare(unchanged(self.run()));
-            self.set_side(Side::Second);
-        } else {
-            self.compare_as_suggested();
-        }
-    }
-
-    fn compare_as_suggested(&mut self) {
-        let first = self.first_settings();
-        let mut on_both = suggested(self.run(), &self.run().suggested_comparison().both_runs);
-        // A value that is neither the default nor the first view's is the user's, and stays.
-        on_both.retain(|setting| {
-            setting.current == setting.spec.default
-                || first.contains(&(setting.spec, setting.current))
-        });
-        for setting in &on_both {
-            self.set_setting(Side::First, setting.index, setting.value);
-        }
-        self.comparison.on_both = on_both;
-        self.compare(suggestion(self.run()));
-        if self.runs.overrides.is_empty() {
-            self.set_side(Side::Second);
-        }
     }
 
     /// Starts a comparison in which the second run has these settings.

@@ -2,8 +2,8 @@
 
 use super::edits::Snapshot;
 use super::history::History;
-use super::place::{self, OwnLesson, Place};
-use super::run_on::{Ending, StepResult};
+use super::place::{OwnLesson, Place};
+use super::steps::run_on::{Ending, StepResult};
 use super::{Host, PageState};
 use explainer::{Entry, PlainOpening, PlainPlayer, Readout};
 use link::Complaint;
@@ -12,8 +12,8 @@ use sim::Micros;
 use std::cell::RefCell;
 use std::rc::Rc;
 use teaching::fact::Evidence;
-use teaching::lesson::{Attempt, archive, default_of};
-use teaching::{Lesson, Predict, Step, StepName, handout};
+use teaching::lesson::Attempt;
+use teaching::{Lesson, Predict, Step};
 
 /// The answer to a step's question: the chosen option or the typed number. Both are `None` if the
 /// reader only pressed Play.
@@ -84,7 +84,7 @@ pub struct LessonState {
     pub(super) suspended: Option<StepRun>,
     guesses: Vec<Guess>,
     /// The cached result of `outcome`.
-    outcome: RefCell<Option<(Place, Rc<Vec<Readout>>)>>,
+    pub(super) outcome: RefCell<Option<(Place, Rc<Vec<Readout>>)>>,
 }
 
 /// The user's guess of an order of magnitude.
@@ -196,90 +196,10 @@ impl PageState {
         self.topic.entry().map_or(&[], teaching::lessons_of)
     }
 
-    /// The lessons to list and to go through. An archived one is among them only while it is open.
-    pub fn offered_lessons(&self) -> Vec<&'static Lesson> {
-        let mut offered: Vec<&Lesson> = self.lessons().iter().collect();
-        if let Some(place) = self.lesson.place
-            && let Some(entry) = self.topic.entry()
-            && archive::lessons(entry).iter().any(|lesson| place.is_in(lesson))
-        {
-            archive::insert_in_order(&mut offered, place.lesson);
-        }
-        offered
-    }
-
-    /// An empty name means the first lesson.
-    pub fn lesson_named(&self, slug: &str) -> Option<&'static Lesson> {
-        place::lesson_named(self.topic, self.lesson.own.as_ref(), slug)
-    }
-
-    /// The current lesson, or else the first.
-    pub fn lesson_here(&self) -> Option<&'static Lesson> {
-        if self.lesson.own_figure.is_some() {
-            return None;
-        }
-        if let Some(place) = self.lesson.place {
-            return Some(place.lesson);
-        }
-        // An embedding page has stored the names of steps in the lesson that was first at its time.
-        if self.lesson.own.is_some() || self.environment.is_embedded() {
-            return self.lesson_named("");
-        }
-        default_of(self.lessons())
-    }
-
     /// The topic of a step. The steps of a teacher's own lesson may have different ones.
     pub fn entry_of(&self, step: &Step) -> Option<&'static Entry> {
         let others = self.lesson.own.iter().flat_map(|own| &own.entries).copied();
         self.topic.entry().into_iter().chain(others).find(|entry| entry.meta.slug == step.topic)
-    }
-
-    /// The steps of a lesson that this page shows, in the order of their names.
-    pub fn steps_in_range(&self, lesson: &Lesson) -> Vec<StepName> {
-        let StepName(highest) = lesson.highest_name();
-        let (first, last) = self.environment.frame.steps.unwrap_or((1, highest));
-        (first.min(highest)..=last.min(highest)).map(StepName).collect()
-    }
-
-    /// The steps through which Next leads.
-    pub fn step_order(&self, Place { lesson, step }: Place) -> Vec<StepName> {
-        if self.environment.counts_through_steps() {
-            self.steps_in_range(lesson)
-        } else {
-            lesson.order_around(step)
-        }
-    }
-
-    /// The step with which this page begins a lesson.
-    pub fn start_of(&self, lesson: &'static Lesson) -> Place {
-        let start = Place::start_of(lesson);
-        self.step_order(start).first().map_or(start, |step| Place { lesson, step: *step })
-    }
-
-    /// The step that comes this many after another in its lesson, or before it.
-    pub fn step_beside(&self, place: Place, distance: isize) -> Option<Place> {
-        let order = self.step_order(place);
-        let position =
-            order.iter().position(|step| *step == place.step)?.checked_add_signed(distance)?;
-        Some(Place { step: *order.get(position)?, ..place })
-    }
-
-    /// Whether the current step has this page of text. An embedded figure of one of our lessons has
-    /// neither opening nor recap, because the author who embedded it expects only steps.
-    pub fn has_leaf(&self, leaf: Leaf) -> bool {
-        let Some(Place { lesson, step }) = self.lesson.place else { return false };
-        let is_whole = !self.environment.is_embedded()
-            || (lesson.own.is_some() && self.environment.shows(Show::LESSON));
-        match leaf {
-            Leaf::Opening => {
-                is_whole && lesson.position_of(step) == 0 && !lesson.opening.is_empty()
-            }
-            Leaf::Step => true,
-            Leaf::Recap => {
-                let has_text = !lesson.recap.is_empty() || !lesson.in_practice.is_empty();
-                is_whole && lesson.ends_with(step) && has_text
-            }
-        }
     }
 
     pub fn phase(&self) -> Phase {
@@ -323,49 +243,14 @@ impl PageState {
         }
     }
 
-    /// The readouts at the end of the current step. They are computed once, in a separate run.
-    pub fn outcome(&self) -> Rc<Vec<Readout>> {
-        let Some((place, step)) = self.lesson.place.zip(self.lesson.step()) else {
-            return Rc::default();
-        };
-        let compute = || {
-            let entry = self.entry_of(step)?;
-            Some(handout::quoted(entry, step, &*handout::explained(entry, step)))
-        };
-        let readouts = match self.lesson.outcome.take() {
-            Some((known, readouts)) if known == place => readouts,
-            _ => Rc::new(compute().unwrap_or_default()),
-        };
-        self.lesson.outcome.replace(Some((place, readouts.clone())));
-        readouts
-    }
-
-    /// Takes the user's answer and plays the step to its end, which shows the right answer.
-    pub(super) fn answer_impl(&mut self, answer: Answer) {
-        if self.open_question().is_none() {
-            return;
+    /// The step whose text is shown beside the run. Changes of the run are then the user's attempt
+    /// at that step.
+    pub(super) fn guided_step(&self) -> Option<&'static Step> {
+        let is_in_article = self.environment.shows(Show::LESSON) && !self.lesson.is_altered;
+        if is_in_article || self.lesson.own_figure.is_some() {
+            self.lesson.shown_step()
+        } else {
+            None
         }
-        self.lesson.leaf = Leaf::Step;
-        self.lesson.answer = Some(answer);
-        self.messages.forget_refusal();
-        self.note_explained();
-        self.play_step_after(0);
-    }
-
-    /// Plays the current step, from its beginning if it has ended. If its question is still open,
-    /// the step shows the answer without a guess.
-    pub(super) fn play_shown_step_impl(&mut self) {
-        let Some(step) = self.lesson.shown_step() else { return };
-        if self.lesson.leaf == Leaf::Opening {
-            return self.leave_opening();
-        }
-        if self.open_question().is_some() {
-            return self.answer(Answer::default());
-        }
-        let end = if self.lesson.step_end() > 0 { self.lesson.step_end() } else { self.runs.end() };
-        if self.runs.now() >= end.min(self.runs.end()) {
-            self.seek(step.link().at.filter(|start| *start < end).unwrap_or(0));
-        }
-        self.play_step(end);
     }
 }

@@ -1,68 +1,70 @@
 //! The state of a page or figure that shows a simulation, and the rules for changing it. It knows
-//! neither Leptos nor the DOM. A method that takes `&mut PageState` is a command;
+//! neither Leptos nor the DOM. A function that takes `&mut PageState` is a command;
 //! `PageState::command` reports what it has changed.
 //!
-//! Each submodule adds the commands of one feature to `PageState`. A *run* is one simulation with
+//! The methods of `PageState` are what every page needs: its runs, playback, actions, Undo and its
+//! link. What only some pages need is functions in modules of its own:
+//!
+//! | module | who calls it |
+//! | --- | --- |
+//! | [`explore`] | Explore, the form of settings |
+//! | [`steps`] | lessons, articles, slides, authors' figures |
+//! | [`editor`] | a calculator's editor |
+//! | [`own_figure`], [`readouts`] | an author's figure |
+//! | [`slideshow`] | Present |
+//!
+//! A *run* is one simulation with
 //! its settings and actions. A heavy run is computed in *slices*, between which the browser stays
 //! responsive, so a command may return while `runs.is_busy()`.
 
-pub mod action_buttons;
 mod actions;
 mod address;
-mod attempt;
 mod calculator;
 mod cancel;
 mod caption;
 mod changes;
 mod comparison;
 pub mod completion;
-mod counterexample;
-mod demonstration;
-mod described;
+pub mod editor;
 mod edits;
 mod environment;
-mod feedback;
+pub mod explore;
 mod first_view;
 pub mod history;
 mod hurry;
-mod imported;
 mod layers;
 mod lesson;
 mod messages;
-mod navigation;
-mod onward;
-mod open_work;
 mod opening;
 pub mod own_figure;
 mod place;
 mod playback;
 mod question;
 pub mod readouts;
-pub mod run_on;
 mod runs;
 pub mod slideshow;
 pub mod step_commands;
-mod story;
+pub mod steps;
 #[cfg(test)]
 pub(crate) mod tests;
 mod topic;
 mod transport;
-mod walkthrough;
 mod workbench;
 
 pub use address::HistoryEntry;
 pub use changes::{Changed, Changes};
-pub use counterexample::Difference;
-pub use demonstration::Leftover;
 pub use environment::{Environment, Host};
+pub use explore::asking::take_question;
+pub use explore::counterexample::Difference;
+pub use explore::demonstration::Leftover;
+pub use explore::open_work::OpenWork;
 pub use lesson::{Answer, Leaf, Phase};
-pub use onward::NextAction;
-pub use open_work::OpenWork;
 pub use opening::{OpenedLink, open_link};
 pub use place::{OwnLesson, Place};
 pub use playback::{SPEEDS, Tick};
-pub use question::{Asked, Question, take_question};
+pub use question::{Asked, Question};
 pub use runs::Side;
+pub use steps::onward::NextAction;
 pub use topic::Topic;
 
 use explainer::{Parts, PlainPlayer, Player, View};
@@ -93,7 +95,7 @@ pub struct PageState {
     charted_key: &'static str,
     /// How much later than written the main button has last played the question's story.
     story_delay: Micros,
-    overruled: Option<story::Overruled>,
+    overruled: Option<explore::story::Overruled>,
     history: edits::Edits,
     /// Whether the latest step in the history was Undo.
     has_undone: bool,

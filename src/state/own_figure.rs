@@ -49,16 +49,14 @@ pub fn chart_named(entry: &Entry, name: &str) -> Option<(&'static Question, &'st
     charts.find(|(chart, ..)| chart == name).map(|(_, question, setting)| (question, setting))
 }
 
-impl PageState {
-    /// Goes on from a poster that has played for this many seconds.
-    pub fn take_over_from_poster(&mut self, times: Times, seconds: f64) {
-        // The cast turns a negative number into 0, and a huge one into the greatest.
-        let played = (seconds * SECOND as f64) as Micros;
-        let at = times.from.saturating_add(played.saturating_mul(times.pace) / SECOND);
-        let is_looping = self.playback.is_playing() && self.environment.frame.again;
-        self.pause_at(at.min(times.to));
-        if at < times.to || is_looping {
-            self.play();
-        }
+/// Goes on from a poster that has played for this many seconds.
+pub fn take_over_from_poster(state: &mut PageState, times: Times, seconds: f64) {
+    // The cast turns a negative number into 0, and a huge one into the greatest.
+    let played = (seconds * SECOND as f64) as Micros;
+    let at = times.from.saturating_add(played.saturating_mul(times.pace) / SECOND);
+    let is_looping = state.playback.is_playing() && state.environment.frame.again;
+    state.pause_at(at.min(times.to));
+    if at < times.to || is_looping {
+        state.play();
     }
 }

@@ -80,26 +80,24 @@ impl AuthorsResult {
     }
 }
 
-impl PageState {
-    /// One result for each of the author's. A reader's value is compared with the author's once the
-    /// figure rests, or as soon as it is final.
-    pub fn shown_results(&self, authors: &[AuthorsResult]) -> Vec<ShownResult> {
-        if self.runs.is_busy() {
-            // Nothing is known of the reader's run until it is computed.
-            let unknown = |result: &AuthorsResult| {
-                let now = Reading { before: None, ..Reading::of(&result.at_rest, &[]) };
-                ShownResult { now, at_end: None }
-            };
-            return authors.iter().map(unknown).collect();
-        }
-        let Some(run) = self.extras() else { return Vec::new() };
-        let is_at_rest = self.is_at_end_of_step();
-        if self.lesson.attempt.is_none() {
-            return authors.iter().map(|result| result.in_authors_run(run, is_at_rest)).collect();
-        }
-        let (current, final_results) = (run.key_results(), run.final_results());
-        authors.iter().map(|result| result.among(&current, &final_results, is_at_rest)).collect()
+/// One result for each of the author's. A reader's value is compared with the author's once the
+/// figure rests, or as soon as it is final.
+pub fn shown_results(state: &PageState, authors: &[AuthorsResult]) -> Vec<ShownResult> {
+    if state.runs.is_busy() {
+        // Nothing is known of the reader's run until it is computed.
+        let unknown = |result: &AuthorsResult| {
+            let now = Reading { before: None, ..Reading::of(&result.at_rest, &[]) };
+            ShownResult { now, at_end: None }
+        };
+        return authors.iter().map(unknown).collect();
     }
+    let Some(run) = state.extras() else { return Vec::new() };
+    let is_at_rest = state.is_at_end_of_step();
+    if state.lesson.attempt.is_none() {
+        return authors.iter().map(|result| result.in_authors_run(run, is_at_rest)).collect();
+    }
+    let (current, final_results) = (run.key_results(), run.final_results());
+    authors.iter().map(|result| result.among(&current, &final_results, is_at_rest)).collect()
 }
 
 #[cfg(test)]
@@ -139,24 +137,24 @@ mod tests {
         // The figure never plays the crash, so its long pause must not count.
         let (mut state, authors) =
             figure(&format!("{run};30s:crash(1)&assignor=uniform&t=13.1"), "longest");
-        let at_end = state.shown_results(&authors).remove(0).at_end.unwrap();
+        let at_end = shown_results(&state, &authors).remove(0).at_end.unwrap();
         assert_eq!((at_end.before, &at_end.value), (None, &uniform));
 
         state.attempt_setting("assignor", "range");
         state.finish_work();
-        let at_end = state.shown_results(&authors).remove(0).at_end.unwrap();
+        let at_end = shown_results(&state, &authors).remove(0).at_end.unwrap();
         assert_eq!((at_end.before, at_end.value), (Some(uniform), range));
     }
 
     #[test]
     fn a_calculators_result_is_compared_while_its_picture_plays() {
         let (mut state, authors) = figure("#/capacity?preset=photo-sharing&t=5", "cost");
-        assert_eq!(state.shown_results(&authors)[0].at_end, None);
+        assert_eq!(shown_results(&state, &authors)[0].at_end, None);
         state.act_in_step(state.lesson.own_figure.unwrap(), "multiply(daily_users,10)", "");
         state.finish_work();
         assert!(!state.is_at_end_of_step());
         assert_eq!(
-            state.shown_results(&authors)[0].now.before.as_ref(),
+            shown_results(&state, &authors)[0].now.before.as_ref(),
             Some(&authors[0].at_rest.text)
         );
     }

@@ -2,6 +2,7 @@
 //! steps, so it calls these commands through a table, and does not download their code. Whatever
 //! loads steps calls `install`.
 
+use super::steps::{attempt, navigation, onward, playing};
 use super::{Answer, NextAction, PageState, Place};
 use link::Link;
 use std::cell::Cell;
@@ -35,13 +36,13 @@ impl PageState {
 macro_rules! commands {
     ($(
         $visibility:vis fn $name:ident($($argument:ident: $type:ty),*) $(-> $result:ty)?
-            = $implementation:ident;
+            = $implementation:path;
     )*) => {
         struct Table {
             $($name: fn(&mut PageState, $($type),*) $(-> $result)?,)*
         }
 
-        const TABLE: Table = Table { $($name: PageState::$implementation,)* };
+        const TABLE: Table = Table { $($name: $implementation,)* };
 
         impl PageState {
             $($visibility fn $name(&mut self, $($argument: $type),*) $(-> $result)? {
@@ -54,18 +55,18 @@ macro_rules! commands {
 }
 
 commands! {
-    pub fn begin(link: &Link) = begin_impl;
-    pub fn enter(place: Place) = enter_impl;
-    pub fn go(link: &Link) -> bool = go_impl;
-    pub fn go_on(action: NextAction) = go_on_impl;
-    pub fn go_next() = go_next_impl;
-    pub fn go_back() = go_back_impl;
-    pub fn answer(answer: Answer) = answer_impl;
-    pub fn play_shown_step() = play_shown_step_impl;
-    pub fn restart_step(attempt: Option<Attempt>) = restart_step_impl;
-    pub fn attempt_setting(key: &str, value: &str) = attempt_setting_impl;
-    pub(super) fn act_in_step(step: &Step, action: &str, name: &str) = act_in_step_impl;
-    pub(super) fn check_own_step() = check_own_step_impl;
+    pub fn begin(link: &Link) = navigation::begin;
+    pub fn enter(place: Place) = navigation::enter;
+    pub fn go(link: &Link) -> bool = navigation::go;
+    pub fn go_on(action: NextAction) = onward::go_on;
+    pub fn go_next() = onward::go_next;
+    pub fn go_back() = onward::go_back;
+    pub fn answer(answer: Answer) = playing::answer;
+    pub fn play_shown_step() = playing::play_shown_step;
+    pub fn restart_step(attempt: Option<Attempt>) = attempt::restart_step;
+    pub fn attempt_setting(key: &str, value: &str) = attempt::attempt_setting;
+    pub(super) fn act_in_step(step: &Step, action: &str, name: &str) = attempt::act_in_step;
+    pub(super) fn check_own_step() = navigation::check_own_step;
 }
 
 #[cfg(test)]

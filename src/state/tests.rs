@@ -1,7 +1,13 @@
 //! Gives commands to a `PageState` as a user would, without a browser.
 
 use super::*;
-use explainer::Opening;
+use crate::state::editor;
+use crate::state::explore::asking;
+use crate::state::explore::comparing;
+use crate::state::explore::demonstration;
+use crate::state::steps::navigation;
+use crate::state::steps::order;
+use explainer::PlainOpening;
 use explainer::player::HistoryDirection::{Back, Forward};
 use sim::SECOND;
 use std::cell::Cell;
@@ -23,8 +29,15 @@ pub(crate) fn open(fragment: &str) -> PageState {
     let mut complaints = Vec::new();
     let asked = take_question(entry, &mut link, &mut complaints, &environment);
     // This `compute` never waits, so the future is ready at its first poll.
-    let compute = async |opening: Box<dyn Opening>| Some(opening.finish());
-    let mut opening = Box::pin(open_link(entry, None, &link, complaints, &environment, compute));
+    let compute = async |opening: Box<dyn PlainOpening>| Some(opening.finish_plain());
+    let mut opening = Box::pin(open_link(
+        Topic::WithExtras(entry),
+        None,
+        &link,
+        complaints,
+        &environment,
+        compute,
+    ));
     let Poll::Ready(opened) = opening.as_mut().poll(&mut Context::from_waker(Waker::noop())) else {
         panic!()
     };
@@ -43,7 +56,7 @@ pub(crate) fn play_for(state: &mut PageState, ms: f64) {
 }
 
 fn choose(state: &mut PageState, key: &str, value: i64) {
-    state.choose_setting(state.setting_index(key).unwrap(), value);
+    demonstration::choose_setting(state, state.setting_index(key).unwrap(), value);
 }
 
 fn setting(state: &PageState, side: Side, key: &str) -> i64 {
@@ -155,7 +168,7 @@ fn a_setting_for_the_second_run_leaves_the_first_alone() {
 fn the_caption_follows_each_typed_line() {
     let mut state = open("#/capacity");
     let captions = ["rate = 50 GB/day", "rate = 50 GB/day\nstored = rate * 30 days"].map(|text| {
-        state.type_text(text);
+        editor::type_text(&mut state, text);
         let (_, changes) = state.command(PageState::follow_text);
         assert!(changes.has(Changed::Results));
         state.captions()
@@ -178,12 +191,12 @@ fn a_pause_in_typing_and_each_button_begin_a_step() {
         let mut state = open(fragment);
         state.set_side(side);
         let first = state.edited_run().annotated_text().text;
-        state.type_text("a = 1");
-        state.type_text("a = 12");
+        editor::type_text(&mut state, "a = 1");
+        editor::type_text(&mut state, "a = 12");
         state.environment.now_ms = || 1_000.0;
-        state.type_text("a = 123");
-        state.set_text("b = 1");
-        state.set_text("b = 2");
+        editor::type_text(&mut state, "a = 123");
+        editor::set_text(&mut state, "b = 1");
+        editor::set_text(&mut state, "b = 2");
         let texts =
             [Back, Back, Back, Back, Forward].map(|direction| text_after(&mut state, direction));
         assert_eq!(texts, ["b = 1", "a = 123", "a = 12", &first, "a = 12"], "{fragment}");
@@ -193,12 +206,12 @@ fn a_pause_in_typing_and_each_button_begin_a_step() {
 #[test]
 fn edits_in_a_lesson_leave_the_users_history_alone() {
     let mut state = open("#/capacity");
-    state.set_text("a = 1");
-    state.set_text("a = 2");
-    state.enter(Place::start_of(state.lesson_here().unwrap()));
+    editor::set_text(&mut state, "a = 1");
+    editor::set_text(&mut state, "a = 2");
+    state.enter(Place::start_of(order::lesson_here(&state).unwrap()));
     assert!(!state.can_revert(Back));
-    state.set_text("b = 1");
-    state.leave_lesson();
+    editor::set_text(&mut state, "b = 1");
+    navigation::leave_lesson(&mut state);
     assert_eq!(text_after(&mut state, Back), "a = 1");
 }
 
@@ -220,7 +233,7 @@ fn a_heavy_change_is_computed_in_slices_and_plays_afterwards() {
 fn a_lesson_has_its_own_run_and_gives_back_the_users() {
     let mut state = open("#/hash-ring?servers=7&do=1s:add");
     let own = state.link();
-    let place = Place::start_of(state.lesson_here().unwrap());
+    let place = Place::start_of(order::lesson_here(&state).unwrap());
     let ((), changes) = state.command(|state| state.enter(place));
     assert_eq!(changes.left.unwrap().fragment, link::write(&own));
     state.answer(Answer::default());
@@ -228,7 +241,7 @@ fn a_lesson_has_its_own_run_and_gives_back_the_users() {
     assert_eq!(setting(&state, Side::First, "servers"), 9);
     state.restart_step(None);
     assert_ne!(setting(&state, Side::First, "servers"), 9);
-    state.leave_lesson();
+    navigation::leave_lesson(&mut state);
     assert_eq!(state.link(), own);
 }
 
@@ -236,9 +249,9 @@ fn a_lesson_has_its_own_run_and_gives_back_the_users() {
 fn a_drag_is_compared_with_its_beginning() {
     let mut state = open("#/quorum?n=5&w=3");
     [4, 1, 2].into_iter().for_each(|w| choose(&mut state, "w", w));
-    state.toggle_side_by_side();
+    comparing::toggle_side_by_side(&mut state);
     assert_eq!(Side::BOTH.map(|side| setting(&state, side, "w")), [3, 2]);
-    state.toggle_side_by_side();
+    comparing::toggle_side_by_side(&mut state);
     assert_eq!(setting(&state, Side::First, "w"), 2);
 }
 
@@ -251,9 +264,9 @@ fn undo_and_start_over_bring_back_the_question_at_rest() {
     state.revert(Back);
     assert_eq!(state.link(), first);
     choose(&mut state, "servers", 7);
-    state.toggle_compare();
+    comparing::toggle_compare(&mut state);
     let own = state.link();
-    state.start_over();
+    asking::start_over(&mut state);
     assert_eq!(state.link(), first);
     state.revert(Back);
     assert_eq!(state.link(), own);

@@ -6,7 +6,7 @@ fn the_search_breaks_a_guarantee_of_small_quorums() {
     let (run, _) = (quorum::ENTRY.open)(&link);
     let planner = quorum::REGISTRATION.faults.expect("quorum declares its faults");
 
-    let mut search = Search::new(&run.version().unwrap(), planner, None);
+    let mut search = Search::new(&run.version(), planner, None);
     search.find_counterexamples();
 
     // A counterexample is an ordinary link, whose run breaks the check.

@@ -6,9 +6,11 @@ use crate::export::animated::{self, Plays, tests::assert_shows};
 use crate::export::film::{VideoSegment, shots};
 use crate::export::{NamedRun, PictureOptions, sheet};
 use crate::markup::question_chart::{curves, heading};
+use crate::state::readouts::shown_results;
 use crate::state::tests::open;
 use draw::scene::Shape;
 use draw::sheet::Sheet;
+use explainer::Entry;
 use explainer::View;
 use std::rc::Rc;
 use teaching::figure::{readouts, suggested};
@@ -74,18 +76,18 @@ fn live(fragment: &str) -> (Scene, Vec<String>) {
     let values =
         controls.split("</b>").filter_map(|piece| piece.rsplit_once("<b ")?.1.split_once('>'));
     below.extend(values.map(|(_, value)| value.to_string()));
-    let results = AuthorsResult::all(state.entry, step, &figure.readouts);
-    for result in state.shown_results(&results) {
+    let results = AuthorsResult::all(state.topic.entry().unwrap(), step, &figure.readouts);
+    for result in shown_results(&state, &results) {
         below.extend([result.final_words(), result.now.value + result.now.unit]);
     }
     if let Some((question, setting)) =
-        figure.chart.and_then(|name| own_figure::chart_named(state.entry, &name))
-        && let Some(scale) = Scale::of(question, setting, state.run(), None)
-        && let Some(plan) = Plan::new(question, setting, scale, state.run())
+        figure.chart.and_then(|name| own_figure::chart_named(state.topic.entry().unwrap(), &name))
+        && let Some(scale) = Scale::of(question, setting, state.extras().unwrap(), None)
+        && let Some(plan) = Plan::new(question, setting, scale, state.extras().unwrap())
     {
-        let chart = plan.compute(state.entry);
+        let chart = plan.compute(state.topic.entry().unwrap());
         below.push(heading(Some(&chart)).replace("**", ""));
-        let html = curves(&chart, plan.scale.position(state.run())).written();
+        let html = curves(&chart, plan.scale.position(state.extras().unwrap())).written();
         let at_dot = html.split("<b>").skip(1).filter_map(|rest| rest.split_once("</b>"));
         below.extend(at_dot.map(|(value, _)| value.replace("&lt;", "<")));
     }

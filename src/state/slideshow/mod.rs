@@ -8,6 +8,9 @@
 
 use super::{Leaf, PageState, Place, SPEEDS};
 use crate::slides::{self, Part, Slide, Timing};
+use crate::state::steps::navigation;
+use crate::state::steps::order;
+use crate::state::steps::walkthrough;
 use sim::Micros;
 use std::ops::RangeInclusive;
 use std::sync::Arc;
@@ -137,7 +140,7 @@ impl Position {
 
     /// The slides of this lesson.
     pub fn deck(self, state: &PageState) -> Vec<Part> {
-        slides::deck_of(self.place.lesson, &state.step_order(self.place))
+        slides::deck_of(self.place.lesson, &order::step_order(state, self.place))
     }
 
     /// This slide's place in its deck, counted from 0.
@@ -164,7 +167,7 @@ impl Position {
         if let Some(part) = beside(&self.deck(state), &self.part, distance) {
             return Some(Position::start_of(self.place.lesson, part));
         }
-        let lessons = state.offered_lessons();
+        let lessons = order::offered_lessons(state);
         let index = lessons.iter().position(|lesson| self.place.is_in(lesson))?;
         let lesson = *lessons.get(index.checked_add_signed(distance)?)?;
         let deck = Position::start_of(lesson, Part::Opening).deck(state);
@@ -183,7 +186,7 @@ impl Slideshow {
     /// Begins with the step that is open, or else with the topic's first lesson.
     pub fn begin(state: &mut PageState) -> Option<Slideshow> {
         if state.lesson.place.is_none() {
-            state.enter(Place::start_of(state.lesson_here()?));
+            state.enter(Place::start_of(order::lesson_here(state)?));
         }
         let place = state.lesson.place?;
         let part = match state.lesson.leaf {
@@ -235,7 +238,7 @@ impl Slideshow {
 
     fn show_event(&mut self, state: &mut PageState, event: usize) {
         self.position.beat = Beat::Event(event);
-        state.show_event(&self.walkthrough, event);
+        walkthrough::show_event(state, &self.walkthrough, event);
     }
 
     /// What `forward` would do now.
@@ -340,11 +343,14 @@ impl Slideshow {
     fn open(&mut self, state: &mut PageState, position: Position) {
         self.position = position;
         state.enter(position.place);
-        state.turn_to(match position.part {
-            Part::Opening => Leaf::Opening,
-            Part::Step(_) => Leaf::Step,
-            Part::Recap(_) => Leaf::Recap,
-        });
+        navigation::turn_to(
+            state,
+            match position.part {
+                Part::Opening => Leaf::Opening,
+                Part::Step(_) => Leaf::Step,
+                Part::Recap(_) => Leaf::Recap,
+            },
+        );
         self.own_attempt = match position.step() {
             Some(step) if position.beat == Beat::Solved => {
                 state.topic.entry().and_then(|entry| step.solution(entry))
@@ -362,7 +368,7 @@ impl Slideshow {
     fn open_events(&mut self, state: &mut PageState) {
         let stepped = self.position.step().filter(|step| step.is_stepped());
         self.walkthrough =
-            Arc::new(stepped.map(|step| state.walkthrough(step)).unwrap_or_default());
+            Arc::new(stepped.map(|step| walkthrough::record(state, step)).unwrap_or_default());
         let wanted = if let Beat::Event(event) = self.position.beat { event } else { 0 };
         let events = self.cursor(state).steps();
         if let Some(event) = events.iter().rfind(|event| **event <= wanted).or(events.first()) {

@@ -55,13 +55,16 @@ fn the_remote_goes_through_an_algorithms_events_and_back() {
     while slideshow.position.part == slide {
         let event = slideshow.event_in_words(&state).unwrap();
         assert!(event.starts_with(&format!("Event {} of", way.len() + 1)), "{event}");
-        way.push((event, state.run().digest()));
+        way.push((event, state.extras().unwrap().digest()));
         slideshow.forward(&mut state);
     }
     assert!(way.len() > 3);
     while let Some(before) = way.pop() {
         slideshow.back(&mut state);
-        assert_eq!((slideshow.event_in_words(&state).unwrap(), state.run().digest()), before);
+        assert_eq!(
+            (slideshow.event_in_words(&state).unwrap(), state.extras().unwrap().digest()),
+            before
+        );
     }
 }
 
@@ -80,8 +83,9 @@ fn a_what_if_returns_to_the_event_that_it_has_left() {
 fn a_cache_hit_takes_four_seconds_and_twice_that_when_slowed() {
     let (mut slideshow, mut state) = present("#/cache?lesson=shelf.2");
     slideshow.forward(&mut state);
-    let has_answer =
-        |state: &PageState| state.run().readouts().iter().any(|readout| readout.key == "took");
+    let has_answer = |state: &PageState| {
+        state.extras().unwrap().readouts().iter().any(|readout| readout.key == "took")
+    };
     play_for(&mut state, 3_900.0);
     assert!(!has_answer(&state));
     play_for(&mut state, 300.0);
@@ -145,7 +149,7 @@ fn a_what_if_can_promote_a_follower_and_cut_off_a_leader() {
     ] {
         let mut state = open(fragment);
         state.finish_work();
-        let offers = crate::state::action_buttons::current_buttons(state.run());
+        let offers = crate::state::explore::action_buttons::current_buttons(state.run());
         let offer = offers
             .iter()
             .take(MOST_WHAT_IF_ACTIONS)

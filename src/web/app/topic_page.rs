@@ -5,6 +5,8 @@
 
 use crate::markup::top_bar::{Depth, topic_bar};
 use crate::markup::{address, handle};
+use crate::state::explore::comparing;
+use crate::state::steps::navigation;
 use crate::web::dom::bind::Bound;
 use crate::web::dom::markup::markup;
 use crate::web::dom::owned::effect;
@@ -97,7 +99,7 @@ fn TopicBar() -> impl IntoView {
         bind_read_link(&bar.find(handle::TO_ARTICLE), page, card.slug);
         bar.find(handle::TO_EXPLORE).on(ev::click, move |event| {
             event.prevent_default();
-            page.update(PageState::leave_lesson);
+            page.update(navigation::leave_lesson);
         });
         bar.find(handle::TO_SHARE).on(ev::click, move |_| page.open_dialog(Dialog::Share));
         if depth == Depth::Steps {
@@ -167,7 +169,7 @@ fn ExploreTools() -> impl IntoView {
     let takes_data = page.extras().with_untracked(|run| run.takes_data()) == Some(true);
     let compare_button = || {
         let is_pressed = move || page.is_comparing().to_string();
-        let toggle = move |_| page.update(PageState::toggle_compare);
+        let toggle = move |_| page.update(comparing::toggle_compare);
         view! {
             <button type="button" aria-pressed=is_pressed on:click=toggle>
                 "Compare two runs"

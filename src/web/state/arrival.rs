@@ -2,6 +2,8 @@
 //! showing a dialog. The request waits here, because screens may not import each other.
 
 use super::{Dialog, PageContext, Tab};
+use crate::state::editor;
+use crate::state::steps::navigation;
 use crate::web::dom::browser;
 use link::Link;
 use std::cell::Cell;
@@ -84,7 +86,7 @@ pub fn arrive(page: PageContext) {
                 state.pause();
                 if let Some(place) = state.lesson.place {
                     state.enter(place);
-                    state.turn_to(super::Leaf::Opening);
+                    navigation::turn_to(state, super::Leaf::Opening);
                 }
             });
             page.present(true);
@@ -94,8 +96,8 @@ pub fn arrive(page: PageContext) {
         Some(Arrival::Data) => page.open_dialog(Dialog::Data),
         Some(Arrival::Typed(text)) => {
             let has_worksheet = page.try_update(|state| {
-                state.leave_lesson();
-                state.set_text(&text);
+                navigation::leave_lesson(state);
+                editor::set_text(state, &text);
                 state.has_worksheet()
             });
             // A worksheet shows the text beside the picture. Otherwise the text is in a tab.

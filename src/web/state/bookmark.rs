@@ -4,6 +4,7 @@
 
 use super::{PageContext, Place};
 use crate::state::slideshow::Position;
+use crate::state::steps::order;
 use crate::web::dom::browser;
 use crate::web::dom::storage::Store;
 
@@ -35,7 +36,7 @@ pub fn find(page: PageContext) -> Option<Position> {
     let [digest, slide, beat] = numbers[..] else { return None };
     page.with_untracked(|state| {
         let place = state.lesson.place.filter(|place| digest_of(*place) == digest)?;
-        let deck = crate::slides::deck_of(place.lesson, &state.step_order(place));
+        let deck = crate::slides::deck_of(place.lesson, &order::step_order(state, place));
         let start = Position::start_of(place.lesson, *deck.get(slide as usize)?);
         start.at_beat(beat as usize)
     })

@@ -2,6 +2,7 @@
 //! it back when they return from the article.
 
 use super::{Host, PageState};
+use crate::state::explore::demonstration;
 use crate::web::dom::storage::Store;
 use explainer::revision::names_run;
 use link::Link;
@@ -28,7 +29,7 @@ pub fn remember(state: &PageState) {
     let mut link = state.address();
     // For a prepared question that the reader has not touched, only its name is kept, so that it
     // plays from the start again.
-    if state.is_first_view() {
+    if demonstration::is_first_view(state) {
         link.parts.retain(|(parameter, _)| parameter == link::QUESTION_KEY);
         link = Link { slug: link.slug, parts: link.parts, ..Link::default() };
     }

@@ -6,6 +6,7 @@ use super::pictures::Painting;
 use super::status::Status;
 use super::studies::StudyList;
 use super::{Host, OpenedLink, PageState, Side, opening, reload};
+use crate::state::explore::demonstration;
 use explainer::{Entry, Meta};
 use leptos::prelude::*;
 use link::Link;
@@ -112,7 +113,7 @@ impl PageContext {
     /// Changes a setting as one step of Undo.
     pub fn commit_setting(&self, index: usize, value: i64) {
         self.update(|state| {
-            state.choose_setting(index, value);
+            demonstration::choose_setting(state, index, value);
             state.end_series();
         });
     }

@@ -2,6 +2,7 @@
 
 use crate::learning::LessonRef;
 use crate::learning::progress::{Minutes, Progress, Visit};
+use crate::state::steps::playing;
 use crate::web::dom::frame;
 use crate::web::dom::owned::effect;
 use crate::web::state::work::{ask_to_persist, change_work, now_ms, with_work_untracked};
@@ -106,7 +107,7 @@ fn visit(progress: &mut Progress, place: Place) -> &mut Visit {
 
 /// `None` if the reader has made no prediction.
 fn is_right(page: PageContext, ask: &Predict) -> Option<bool> {
-    let truth = ask.correct_answer(&page.with_untracked(|state| state.outcome()))?;
+    let truth = ask.correct_answer(&page.with_untracked(|state| playing::outcome(state)))?;
     match page.given_answer()? {
         Answer { option: Some(option), .. } => Some(truth.right == Some(option)),
         Answer { number: Some(guess), .. } if ask.guess.is_some() => {

@@ -4,6 +4,8 @@
 
 use super::{NextAction, PageContext, Place};
 use crate::learning::LessonRef;
+use crate::state::steps::navigation;
+use crate::state::steps::onward;
 use crate::web::dom::browser;
 use crate::web::dom::visit::use_visit;
 use leptos::prelude::*;
@@ -42,7 +44,7 @@ pub fn from(place: Place) -> Option<String> {
 
 /// What Next does now.
 fn next_action(page: PageContext) -> Option<NextAction> {
-    page.with(|state| state.next_action(|place| from(place).is_some()))
+    page.with(|state| onward::next_action(state, |place| from(place).is_some()))
 }
 
 /// Handles the Next button and its key.
@@ -70,5 +72,5 @@ pub fn is_from_article(place: Place) -> bool {
 /// Leaves a step for Explore, whose way back then leads to that step.
 pub fn explore_a_copy(page: PageContext) {
     leave_article_at(None);
-    page.update(|state| state.explore_a_copy());
+    page.update(|state| navigation::explore_a_copy(state));
 }

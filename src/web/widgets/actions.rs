@@ -5,7 +5,8 @@
 
 use super::follow::FollowList;
 use super::typing::TextFields;
-use crate::state::action_buttons::{ButtonSlot, current_buttons, in_same_places};
+use crate::state::explore::action_buttons::{ButtonSlot, current_buttons, in_same_places};
+use crate::state::explore::demonstration;
 use crate::web::dom::browser;
 use crate::web::dom::owned::{Timer, effect};
 use crate::web::dom::rows::bind_rows;
@@ -243,7 +244,7 @@ pub fn TextActionForm(action: &'static TextAction) -> impl IntoView {
     view! {
         <form
             class="give"
-            hidden=move || page.with_input(|state| !state.has_use_for(act))
+            hidden=move || page.with_input(|state| !demonstration::has_use_for(state, act))
             on:submit=submit
         >
             <input

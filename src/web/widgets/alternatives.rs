@@ -4,6 +4,7 @@
 use super::words::about_run;
 use crate::markup::alternatives::{self, Cell};
 use crate::markup::{Words, handle};
+use crate::state::steps::attempt;
 use crate::web::dom::bind::Bound;
 use crate::web::dom::owned::{Tasks, effect};
 use crate::web::dom::time_slice::TimeSlice;
@@ -32,12 +33,12 @@ pub fn bind(root: &Bound, page: PageContext, step: &'static Step) {
         let is_shown = move || step.alternatives()?.row_of(&attempt().link).map(|row| row == index);
         button
             .attr("aria-pressed", move || Some((is_shown() == Some(true)).to_string()))
-            .on(ev::click, move |_| page.update(|state| state.show_row(index)));
+            .on(ev::click, move |_| page.update(|state| attempt::show_row(state, index)));
     }
     if let Some(switch) = root.try_find(handle::FAULT_SWITCH) {
         let is_on = move || step.alternatives()?.fault.map(|fault| fault.is_in(&attempt().link));
         switch.prop("checked", move || is_on() == Some(true)).on(ev::change, move |event| {
-            page.update(|state| state.switch_fault(event_target_checked(&event)));
+            page.update(|state| attempt::switch_fault(state, event_target_checked(&event)));
         });
     }
     keep_cells_current(root.clone(), page, step);

@@ -5,6 +5,8 @@
 
 use super::{slider, transport};
 use crate::markup::handle;
+use crate::state::steps::attempt;
+use crate::state::steps::feedback;
 use crate::web::dom::bind::{Bound, target_of};
 use crate::web::dom::browser;
 use crate::web::dom::owned::effect;
@@ -86,7 +88,7 @@ fn bind_toggle(
     });
     element.on(ev::click, move |_| {
         let (value, _) = next();
-        page.update(|state| state.replay_with_setting(spec.key, &spec.write(value)));
+        page.update(|state| attempt::replay_with_setting(state, spec.key, &spec.write(value)));
     });
 }
 
@@ -119,7 +121,7 @@ fn bind_stops(element: &Bound, page: PageContext, stops: Stops<'static>) {
     };
     let set = move |to| {
         page.update(|state| {
-            state.attempt_anew(&|attempt| {
+            attempt::attempt_anew(state, &|attempt| {
                 _ = stops.try_with_value(|stops| stops.choose(to, attempt))
             })
         })
@@ -145,7 +147,7 @@ fn bind_sheet_number(element: &Bound, page: PageContext, name: &'static str) {
     let set = move |to| {
         page.update(|state| {
             if let Some(Err(why)) =
-                number.try_with_value(|number| state.attempt_sheet_number(number, to))
+                number.try_with_value(|number| attempt::attempt_sheet_number(state, number, to))
             {
                 state.messages.refuse(name, &why);
             }
@@ -235,13 +237,14 @@ pub fn bind_task(root: &Bound, page: PageContext) {
     help.find(handle::TASK_STATE)
         .flag("data-done", move || meets_goal.get() == Some(true))
         .text(verdict_text(page, "Done: this run meets the goal."));
-    help.find(handle::SOLVE).on(ev::click, move |_| page.update(|state| state.show_solution()));
+    help.find(handle::SOLVE)
+        .on(ev::click, move |_| page.update(|state| attempt::show_solution(state)));
     transport::bind_reset_button(&help.find(handle::RESET), page);
 }
 
 /// Whether the reader's run meets the goal. There is no verdict before their first attempt.
 fn verdict_on_attempt(state: &PageState) -> Option<bool> {
-    if state.lesson.attempt.is_some() { state.meets_goal() } else { None }
+    if state.lesson.attempt.is_some() { attempt::meets_goal(state) } else { None }
 }
 
 /// What a task says about the reader's run: `on_success`, or why it misses the goal.
@@ -250,7 +253,7 @@ pub fn verdict_text(page: PageContext, on_success: &'static str) -> impl Fn() ->
     let judged = page.memo(|state| (verdict_on_attempt(state), state.lesson.attempt.clone()));
     move || match judged.with(|(verdict, _)| *verdict) {
         Some(true) => on_success.into(),
-        Some(false) => page.with_untracked(PageState::feedback_on_miss),
+        Some(false) => page.with_untracked(feedback::feedback_on_miss),
         None => String::new(),
     }
 }

@@ -1,8 +1,9 @@
 //! Lists the "leftovers": settings that a lesson or a question has changed for its demonstration,
 //! and that are unlike a typical real system. A button gives them their real defaults.
 
+use crate::state::explore::demonstration;
 use crate::web::dom::remount::Remount;
-use crate::web::state::{Leftover, PageState, use_page};
+use crate::web::state::{Leftover, use_page};
 use leptos::html;
 use leptos::prelude::*;
 
@@ -12,8 +13,8 @@ pub fn Leftovers(
     next: NodeRef<html::Summary>,
 ) -> impl IntoView {
     let page = use_page();
-    page.update(PageState::note_choices_of_link);
-    let leftovers = page.input_memo(PageState::leftovers);
+    page.update(demonstration::note_choices_of_link);
+    let leftovers = page.input_memo(demonstration::leftovers);
     let title = Memo::new(move |_| {
         let system =
             page.with_input(|state| state.extras().map_or("", |run| run.real_defaults().system));
@@ -29,7 +30,7 @@ pub fn Leftovers(
         if let Some(next) = next.get_untracked() {
             let _ = next.focus();
         }
-        page.update(PageState::use_real_defaults);
+        page.update(demonstration::use_real_defaults);
     };
     view! {
         <div class="leftovers" hidden=move || leftovers.with(Vec::is_empty)>

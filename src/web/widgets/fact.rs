@@ -2,8 +2,10 @@
 
 use super::checks::CheckFact;
 use super::readouts::ReadoutFact;
+use crate::state::steps::playing;
+use crate::state::steps::run_on;
 use crate::web::dom::remount::Remount;
-use crate::web::state::{PageContext, PageState, Phase, use_page};
+use crate::web::state::{PageContext, Phase, use_page};
 use explainer::Readout;
 use leptos::prelude::*;
 use teaching::fact::Evidence;
@@ -43,8 +45,8 @@ fn look_alike(old: &Readout, new: &Readout) -> bool {
 
 fn shown_evidence(page: PageContext) -> Option<Evidence> {
     let step = page.place()?.get()?;
-    let outcome = page.with_untracked(PageState::outcome);
-    let found = page.with(|state| state.evidence(step, &outcome))?;
+    let outcome = page.with_untracked(playing::outcome);
+    let found = page.with(|state| run_on::shown_evidence(state, step, &outcome))?;
     let is_original_run = page.attempt().is_none() && !page.is_altered();
     if is_original_run && found.is_quoted_by(step) {
         return None;

@@ -1,6 +1,7 @@
 //! Keyboard shortcuts of the whole page. They have no modifiers such as Ctrl, and do nothing while
 //! the reader types.
 
+use crate::state::explore::asking;
 use crate::web::dom::browser;
 use crate::web::dom::owned::{self, keep};
 use crate::web::state::{Answer, Dialog, Leaf, PageContext};
@@ -129,7 +130,7 @@ fn handle_key(page: PageContext, event: &KeyboardEvent, on_next: fn(PageContext)
             page.update(|state| state.playback.set_speed(state.playback.speed().saturating_sub(1)))
         }
         "]" => page.update(|state| state.playback.set_speed(state.playback.speed() + 1)),
-        "0" => page.update(|state| state.start_over()),
+        "0" => page.update(|state| asking::start_over(state)),
         "u" => page.update(|state| state.undo_action()),
         "n" if is_in_lesson() => on_next(page),
         "p" if is_in_lesson() => page.update(|state| state.go_back()),

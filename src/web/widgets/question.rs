@@ -4,6 +4,7 @@
 use super::typed_answer::{AnswerReading, TypedAnswer};
 use super::words::{Paragraph, about_run};
 use crate::markup::{Words, handle, prompts, tag};
+use crate::state::steps::playing;
 use crate::web::loading::Lazy;
 use crate::web::state::{Answer, PageContext, PageState, Phase, use_page};
 use explainer::Readout;
@@ -65,7 +66,7 @@ fn option_class(page: PageContext, ask: &Predict, index: usize) -> Option<&'stat
         return Some(if is_chosen { "chosen" } else { "past" });
     }
 
-    let truth = ask.correct_answer(&page.with_untracked(PageState::outcome))?;
+    let truth = ask.correct_answer(&page.with_untracked(playing::outcome))?;
     if truth.right == Some(index) {
         Some("right")
     } else if is_chosen {
@@ -80,7 +81,7 @@ fn TypedPrediction(ask: &'static Predict) -> impl IntoView {
     let page = use_page();
     let typed = TypedAnswer::empty();
     let is_answered = move || page.given_answer().is_some();
-    let field = move || Field::of_prediction(ask, &page.with_untracked(PageState::outcome));
+    let field = move || Field::of_prediction(ask, &page.with_untracked(playing::outcome));
     let answer = move |number| page.update(|state| take_number(state, ask, number));
     let text = move || typed.input.get_untracked().map(|input| input.value()).unwrap_or_default();
     let edit = move |_| _ = typed.preview(&text(), &field());
@@ -125,7 +126,7 @@ fn take_number(state: &mut PageState, ask: &Predict, number: f64) {
         return;
     }
     if ask.guess.is_some()
-        && let Some(truth) = ask.correct_answer(&state.outcome())
+        && let Some(truth) = ask.correct_answer(&playing::outcome(state))
     {
         state.lesson.add_guess(number, truth.value);
     }
@@ -137,7 +138,7 @@ fn take_number(state: &mut PageState, ask: &Predict, number: f64) {
 pub fn Reply(ask: &'static Predict) -> impl IntoView {
     let page = use_page();
     let answer = page.given_answer()?;
-    let outcome = page.with_untracked(PageState::outcome);
+    let outcome = page.with_untracked(playing::outcome);
     let verdict = verdict(ask, answer, &outcome)?;
     let remark = answer.option.and_then(|option| ask.remarks.get(option));
     let write = |words: Words| {

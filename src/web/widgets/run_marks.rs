@@ -4,6 +4,9 @@
 use super::transport;
 use crate::markup::handle;
 use crate::markup::run_marks::{self, Described};
+use crate::state::steps::described;
+use crate::state::steps::playing;
+use crate::state::steps::run_on;
 use crate::web::dom::bind::Bound;
 use crate::web::dom::markup::markup;
 use crate::web::state::{PageContext, PageState, use_page};
@@ -27,12 +30,12 @@ fn has_left(page: PageContext, step: &'static Step, described: Described) -> Mem
                     &Variation::read(&step.metadata).ok()??.moves,
                 ),
             });
-            other.as_ref().is_some_and(|other| state.shows_run(other))
+            other.as_ref().is_some_and(|other| described::shows_run(state, other))
         };
         match described {
-            Described::Start => state.has_left_start(),
+            Described::Start => described::has_left_start(state),
             Described::Solution => state.lesson.is_solved && !shows_other_run(),
-            Described::Guess => state.has_left_start() && !shows_other_run(),
+            Described::Guess => described::has_left_start(state) && !shows_other_run(),
         }
     };
     page.memo(has_left)
@@ -75,9 +78,9 @@ impl LiveValue {
         if state.lesson.attempt.is_none() && !state.lesson.is_solved {
             return None;
         }
-        let quoted = with_unit(state.outcome().iter().find(|readout| readout.key == key)?);
+        let quoted = with_unit(playing::outcome(state).iter().find(|readout| readout.key == key)?);
         let live = state.extras()?.readouts().into_iter().find(|readout| readout.key == key);
-        let live = live.map(|readout| state.qualified(readout));
+        let live = live.map(|readout| run_on::qualified(state, readout));
         // The text quotes the end of the step, with which no earlier value can be compared.
         let is_at_rest = !state.runs.is_busy() && state.is_at_end_of_step();
         let now = match &live {

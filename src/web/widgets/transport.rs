@@ -2,6 +2,7 @@
 //! its speed.
 
 use super::overlays::Overlays;
+use crate::state::explore::asking;
 use crate::web::dom::bind::Bound;
 use crate::web::dom::frame;
 use crate::web::dom::owned::effect;
@@ -126,7 +127,7 @@ pub fn PlayBar() -> impl IntoView {
         }
     };
     let restart = || {
-        let command = |page: PageContext| page.update(|state| state.start_over());
+        let command = |page: PageContext| page.update(|state| asking::start_over(state));
         view! {
             <IconButton class="icon again" label="Start over" key="0" path=AGAIN_ICON command />
         }

@@ -58,7 +58,7 @@ fn each_text_becomes_a_sheet_that_opens_with_that_text() {
         let mut opened = Vec::new();
         for sheet in browser.new_tab().all_of(Kind::Sheet) {
             let page = open(sheet.fragment().unwrap());
-            assert_eq!((page.entry.meta.slug, page.messages.all()), (topic, &[][..]));
+            assert_eq!((page.topic.meta().slug, page.messages.all()), (topic, &[][..]));
             opened.push((sheet.title(), page.run().annotated_text().text));
         }
         let expected = [("Größe", "# Größe\ndisk = 3TB"), ("db: 5 ms", "db: 5 ms")];

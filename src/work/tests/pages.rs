@@ -1,6 +1,8 @@
 //! A topic's page saves its sheet, design or interview, whichever control has changed it.
 
 use super::*;
+use crate::state::editor;
+use crate::state::explore::asking;
 use crate::state::tests::open;
 use crate::state::{OpenWork, PageState};
 use explainer::form::Command;
@@ -39,7 +41,7 @@ impl Page {
 
     pub fn add_line(&mut self, store: &mut Store, line: &str) {
         let text = format!("{}\n{line}", self.text());
-        self.change(store, |state| assert!(state.set_text(&text)));
+        self.change(store, |state| assert!(editor::set_text(state, &text)));
     }
 
     pub fn catch_up(&mut self, store: &Store) {
@@ -63,7 +65,7 @@ fn a_sheet_has_the_changes_of_every_control() {
     let mut page = Page::open("#/capacity", &store);
     page.add_line(&mut store, "mine = 1 GB");
     let controls: [fn(&mut PageState); 3] = [
-        |state| state.slide(0, "50 M users").unwrap(),
+        |state| editor::slide(state, 0, "50 M users").unwrap(),
         |state| press(state, "10×"),
         |state| {
             state.act("goal(stored = 50 PB)");
@@ -85,8 +87,8 @@ fn an_example_is_saved_only_once_its_text_changes() {
     let mut store = Memory::default().new_tab();
     for fragment in ["#/latency", "#/isolation", "#/capacity"] {
         let mut page = Page::open(fragment, &store);
-        for question in questions::of(page.state.entry) {
-            page.change(&mut store, |state| state.ask(question));
+        for question in questions::of(page.state.topic.entry().unwrap()) {
+            page.change(&mut store, |state| asking::ask(state, question));
         }
     }
     assert_eq!(store.all(), []);
@@ -111,7 +113,7 @@ fn replacing_a_sheet_begins_another_and_undo_leads_back() {
     let mut store = Memory::default().new_tab();
     let mut page = Page::open("#/capacity?sheet=", &store);
     for text in ["d", "disk", "disk = 3 TB * 12", "", "users = 5"] {
-        page.change(&mut store, |state| state.set_text(text));
+        page.change(&mut store, |state| editor::set_text(state, text));
     }
     assert_eq!(titles(&store), ["users = 5", "disk = 3 TB * 12"]);
     for _ in 0..2 {

@@ -138,11 +138,11 @@ fn a_wire_is_selected_and_removed() {
 #[test]
 fn undo_and_redo_take_a_crash_and_a_part_one_at_a_time() {
     let player = &mut *direct();
-    let first = player.version().unwrap();
+    let first = player.version();
     press(player, &["design/add/cache"]);
-    let with_cache = player.version().unwrap();
+    let with_cache = player.version();
     player.act("crash(partner)").unwrap();
-    let with_crash = player.version().unwrap();
+    let with_crash = player.version();
     assert!(!first.is_same(&with_cache) && !with_cache.is_same(&with_crash));
     // Undo twice and redo twice. Each state says whether the text has the cache and the crash.
     let states = [&with_cache, &first, &with_cache, &with_crash].map(|version| {

@@ -142,7 +142,7 @@ fn run_of(paste: &str) -> Box<dyn Player> {
 }
 
 fn search_of(paste: &str) -> Search {
-    Search::new(&run_of(paste).version().unwrap(), faults::plan, None)
+    Search::new(&run_of(paste).version(), faults::plan, None)
 }
 
 /// One word for each guarantee: lost, stored twice, skipped, processed twice.

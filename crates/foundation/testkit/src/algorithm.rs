@@ -4,9 +4,10 @@
 use crate::files;
 use crate::screen::assert_none;
 use crate::steps::{LessonStep, steps};
+use explainer::player::Stop;
 use explainer::{Player, Registration};
 use sim::trace::Recording;
-use teaching::algorithm::{Cursor, LineStatus, Rules, Stop, Walkthrough, listing};
+use teaching::algorithm::{Cursor, LineStatus, Rules, Walkthrough, listing};
 use teaching::lesson::{StepRun, own};
 
 /// A longer line would wrap beside the picture in a window of 1280 × 720.

@@ -77,11 +77,8 @@ fn search(topic: &Registration, settings: &str, kinds: &str, needs_remedies: boo
     let (run, complaints) =
         (topic.entry.open)(&link::parse(&format!("#/{}?{settings}", topic.entry.meta.slug)).0);
     assert_eq!(complaints, []);
-    let mut search = Search::new(
-        &run.version().unwrap(),
-        topic.faults.expect("the topic declares its faults"),
-        kinds,
-    );
+    let mut search =
+        Search::new(&run.version(), topic.faults.expect("the topic declares its faults"), kinds);
     if !needs_remedies {
         search.find_counterexamples();
         return search.report();

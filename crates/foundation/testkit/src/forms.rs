@@ -43,10 +43,10 @@ pub fn any_sequence_of_commands_survives_its_link_and_can_be_undone(topic: &Regi
             if random.below(4) == 0 {
                 command.value = pick(&mut random, &NONSENSE).unwrap_or_default().into();
             }
-            let version = player.version().expect("the extras");
+            let version = player.version();
             let before = player.link();
             carry_out(topic, &mut *player, &command);
-            if !player.version().is_some_and(|after| after.is_same(&version)) {
+            if !player.version().is_same(&version) {
                 earlier.push((version, before));
             }
             if random.below(3) == 0 {

@@ -5,6 +5,7 @@ use crate::tier;
 use draw::svg::svg;
 use draw::theme::Theme;
 use explainer::Registration;
+use explainer::player::Change;
 use explainer::{Parts, Player, RelatedLink, View};
 use link::Link;
 use teaching::handout::{self, CorrectAnswer};
@@ -58,7 +59,6 @@ pub fn every_step_has_a_caption_and_a_clear_answer(topic: &Registration) {
 
 /// A page begins the next change while the last one is still being computed.
 pub fn changes_that_overtake_each_other_give_the_run_of_their_link(topic: &Registration) {
-    use explainer::player::Change;
     let (mut player, _) = open(topic, topic.entry.meta.opening);
     let end = player.end();
     for change in [Change::Seek(end), Change::Seed(1), Change::Seek(end / 3), Change::Seed(2)] {

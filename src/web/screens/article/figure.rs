@@ -7,6 +7,8 @@
 use super::autoplay;
 use super::chapter::Chapter;
 use crate::markup::handle;
+use crate::state::steps::attempt;
+use crate::state::steps::described;
 use crate::web::dom::bind::Bound;
 use crate::web::dom::observers::in_window;
 use crate::web::dom::owned::effect;
@@ -138,7 +140,7 @@ pub fn WithRun<V: IntoView + 'static, F: Fn() -> V + 'static>(
         page.update(|state| {
             state.lesson.attempt = memory.attempt;
             state.lesson.is_solved = memory.is_solved;
-            state.go_to_ending();
+            attempt::go_to_ending(state);
         });
         provide_page(page);
         show()
@@ -213,7 +215,7 @@ fn LiveFigure(
                 <Announcer />
             </Show>
         </div>
-        <MarkAnnouncer is_marked=page.memo(PageState::has_left_start) />
+        <MarkAnnouncer is_marked=page.memo(described::has_left_start) />
         <Outcome picture=step.picture />
     }
 }

@@ -2,9 +2,10 @@
 //! the end, or left out.
 
 use super::paper::{ChartQueue, PaperCharts, Printed, Still};
+use crate::state::steps::order;
 use crate::web::dom::browser;
 use crate::web::dom::signal::State;
-use crate::web::state::{PageContext, PageState, use_page};
+use crate::web::state::{PageContext, use_page};
 use crate::web::tools::slide_export::{SlideDownloads, Source};
 use crate::web::widgets::notes::Notes;
 use crate::web::widgets::qr::{self, QrPicture};
@@ -46,7 +47,7 @@ pub fn Handout() -> impl IntoView {
     let named_lesson = page.place().map(|place| place.lesson);
     let lessons = match named_lesson {
         Some(lesson) => vec![lesson],
-        None => page.with_untracked(PageState::offered_lessons),
+        None => page.with_untracked(order::offered_lessons),
     };
     // A lesson is either built in, or a teacher's own.
     let built_in = named_lesson.filter(|lesson| lesson.own.is_none());

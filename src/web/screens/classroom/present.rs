@@ -12,6 +12,7 @@ use super::slide::SlideView;
 use super::slide_number::{TypedNumber, TypedNumberView};
 use crate::slides::Part;
 use crate::state::slideshow::{Slideshow, set_slide_speed, slide_speed};
+use crate::state::steps::order;
 use crate::web::dom::browser::{self, field, object};
 use crate::web::dom::owned::{Timer, effect, keep, listen};
 use crate::web::dom::remount::Remount;
@@ -262,7 +263,7 @@ impl Presenter {
             Command::First | Command::Last => {
                 remote.close_what_if();
                 remote.update(|slideshow, state| {
-                    let order = state.step_order(slideshow.position.place);
+                    let order = order::step_order(state, slideshow.position.place);
                     let step = if command == Command::First { order.first() } else { order.last() };
                     if let Some(step) = step {
                         slideshow.jump(state, *step);

@@ -9,13 +9,15 @@ use crate::markup::run_marks::Described;
 use crate::markup::{Words, handle};
 use crate::slides::{self, Kind, Part, Slide};
 use crate::state::slideshow::Slideshow;
+use crate::state::steps::playing;
+use crate::state::steps::run_on;
 use crate::web::dom::bind::Bound;
 use crate::web::dom::observers::on_resize;
 use crate::web::dom::owned::Timer;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use crate::web::paint::canvas::Fit;
-use crate::web::state::{PageState, PaneKind, Place, Side, use_page};
+use crate::web::state::{PaneKind, Place, Side, use_page};
 use crate::web::widgets::algorithm::{Algorithm, Extent};
 use crate::web::widgets::alternatives::AlternativesTable;
 use crate::web::widgets::caption::{Announcer, Caption};
@@ -250,7 +252,7 @@ fn WhatIfMark(remote: Remote) -> impl IntoView {
 #[component]
 fn LiveFact(step: &'static Step) -> impl IntoView {
     let shown = use_page().memo(move |state| {
-        let found = state.evidence(step, &[])?;
+        let found = run_on::shown_evidence(state, step, &[])?;
         let current = if state.is_at_end_of_step() { found } else { found.pending() };
         slides::has_value(&current).then_some(current)
     });
@@ -270,7 +272,11 @@ fn LiveFact(step: &'static Step) -> impl IntoView {
 #[component]
 fn WhatIfResult(step: &'static Step) -> impl IntoView {
     let latest_event = use_page().memo(move |state| {
-        if state.is_evidence_outdated(step) { state.captions().into_iter().next() } else { None }
+        if run_on::is_evidence_outdated(state, step) {
+            state.captions().into_iter().next()
+        } else {
+            None
+        }
     });
     let content = move |event: Option<Event>| match event {
         Some(event) => {
@@ -303,7 +309,7 @@ fn StepRules(remote: Remote, step: &'static Step) -> impl IntoView {
 /// shown until the answer has been revealed.
 #[component]
 fn StepProse(remote: Remote, step: &'static Step) -> impl IntoView {
-    let readouts = move || remote.page.with_untracked(PageState::outcome);
+    let readouts = move || remote.page.with_untracked(playing::outcome);
     let is_explained =
         Memo::new(move |_| step.prompt().is_empty() || remote.with(Slideshow::is_revealed));
     let text = move |is_explained| {

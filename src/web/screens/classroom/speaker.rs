@@ -15,6 +15,7 @@ use super::slide_number::{TypedNumber, TypedNumberView};
 use crate::learning::writing::byline_of_slide;
 use crate::slides::{self, Kind, Part, Slide};
 use crate::state::slideshow::Position;
+use crate::state::steps::order;
 use crate::web::dom::browser::{self, field, object};
 use crate::web::dom::owned::{keep, listen};
 use crate::web::dom::remount::Remount;
@@ -171,16 +172,17 @@ fn connect(page: PageContext, report: Report, typed_number: TypedNumber) {
 /// “next” button, `passed` the seconds on the clock, and `slide` an index into the lesson's deck.
 fn receive(page: PageContext, report: Report, data: &JsValue) {
     let number = |name: &str| field(data, name).as_f64().filter(|n| *n >= 0.0).map(|n| n as usize);
-    let lesson =
-        page.with_untracked(|state| state.lesson_named(&field(data, "lesson").as_string()?));
+    let lesson = page
+        .with_untracked(|state| order::lesson_named(state, &field(data, "lesson").as_string()?));
     let (Some(lesson), Some(step)) = (lesson, number("step").map(StepName)) else { return };
     report.arrived_at.set(Some(browser::now_ms()));
     report.next_label.set(field(data, "onward").as_string().unwrap_or_default());
     report.event.set(field(data, "event").as_string().unwrap_or_default());
     report.is_blank.set(field(data, "blank").as_bool() == Some(true));
     report.elapsed_seconds.set(number("passed").unwrap_or(0) as u64);
-    let deck = page
-        .with_untracked(|state| slides::deck_of(lesson, &state.step_order(Place { lesson, step })));
+    let deck = page.with_untracked(|state| {
+        slides::deck_of(lesson, &order::step_order(state, Place { lesson, step }))
+    });
     let part =
         number("slide").and_then(|index| deck.get(index)).copied().unwrap_or(Part::Step(step));
     report.position.set(Some(Position::start_of(lesson, part)));

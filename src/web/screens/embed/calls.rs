@@ -6,6 +6,7 @@
 
 use super::events::state_detail;
 use crate::state::Topic;
+use crate::state::steps::order;
 use crate::web::dom::browser::{self, field};
 use crate::web::dom::frame::shows;
 use crate::web::dom::{host, hosting};
@@ -174,7 +175,7 @@ impl RequestQueue {
         let page = self.page;
         let pending = self.pending.take();
         if let Some(step) = pending.step
-            && let Some(lesson) = page.with_untracked(|state| state.lesson_here())
+            && let Some(lesson) = page.with_untracked(|state| order::lesson_here(state))
         {
             // The host decides when a step plays.
             page.update(|state| state.enter(Place { lesson, step }));
@@ -218,7 +219,8 @@ impl PendingRequest {
     /// Ignores a step that the figure does not show, or that is the current one.
     fn go_to_step(&mut self, page: PageContext, current: Option<StepName>, step: StepName) {
         let is_shown = page.with_untracked(|state| {
-            state.lesson_here().is_some_and(|lesson| state.steps_in_range(lesson).contains(&step))
+            order::lesson_here(state)
+                .is_some_and(|lesson| order::steps_in_range(state, lesson).contains(&step))
         });
         if is_shown && current != Some(step) {
             self.step = Some(step);

@@ -6,8 +6,11 @@
 
 use crate::markup::run_marks::Described;
 use crate::markup::{self, handle, prompts, top_bar};
+use crate::state::own_figure;
 use crate::state::own_figure::Times;
+use crate::state::readouts;
 use crate::state::readouts::{AuthorsResult, before_arrow};
+use crate::state::steps::described;
 use crate::web::dom::browser::field;
 use crate::web::dom::markup::markup;
 use crate::web::dom::site::SiteLink;
@@ -51,7 +54,7 @@ pub fn OwnFigure() -> impl IntoView {
 
     let main = NodeRef::<html::Main>::new();
     let has_caption = !figure.caption.is_empty();
-    let is_marked = page.memo(move |state| has_caption && state.has_left_start());
+    let is_marked = page.memo(move |state| has_caption && described::has_left_start(state));
     let name = if figure.caption.is_empty() { page.meta()?.title } else { &figure.caption };
     let name = name.to_string();
     let fit = if frame::fit() { Fit::Place } else { Fit::Width };
@@ -94,7 +97,7 @@ fn follow_poster(page: PageContext, times: Times) {
         match field(&message, "call").as_string().as_deref() {
             Some("take-over") => {
                 let seconds = field(&message, "seconds").as_f64().unwrap_or(0.0);
-                page.update(|state| state.take_over_from_poster(times, seconds));
+                page.update(|state| own_figure::take_over_from_poster(state, times, seconds));
             }
             Some("moving-pictures") => super::send_pictures(page, &host, Some(times)),
             _ => {}
@@ -111,7 +114,7 @@ fn Readouts(results: Vec<AuthorsResult>) -> impl IntoView {
     }
     let page = use_page();
     let names: Vec<_> = results.iter().map(|result| capitalised(&result.at_rest.name)).collect();
-    let current = page.memo(move |state| state.shown_results(&results));
+    let current = page.memo(move |state| readouts::shown_results(state, &results));
     let readout = |(index, name): (usize, String)| {
         let shown = Memo::new(move |_| {
             current.with(|results| results.get(index).cloned().unwrap_or_default())

@@ -7,7 +7,10 @@
 
 use super::overruled::OverruledNotice;
 use super::undo::{HistoryButton, StopFollowing, listen_for_undo};
-use crate::state::action_buttons::{asked_actions, split_buttons};
+use crate::state::explore::action_buttons::{asked_actions, split_buttons};
+use crate::state::explore::asking;
+use crate::state::explore::comparing;
+use crate::state::explore::story;
 use crate::web::dom::browser;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
@@ -133,7 +136,7 @@ fn StoryButton() -> impl IntoView {
     let page = use_page();
     let story = page.with_untracked(|state| state.question()?.story.as_ref())?;
     let label = Memo::new(move |_| page.extras().with(|run| story.label(run)).unwrap_or_default());
-    let play = move |_| page.update(PageState::play_story);
+    let play = move |_| page.update(story::play_story);
     Some(view! { <button type="button" class="story" prop:textContent=label on:click=play /> })
 }
 
@@ -183,7 +186,7 @@ fn AskedButton(action: &'static Action) -> impl IntoView {
 fn Tools(is_open: State<bool>) -> impl IntoView {
     let page = use_page();
     let compare = move |_| {
-        page.update(PageState::toggle_side_by_side);
+        page.update(comparing::toggle_side_by_side);
         // Two pictures need the room.
         is_open.set(false);
         // This button is gone now. On any other, a second Enter would do something else.
@@ -191,7 +194,7 @@ fn Tools(is_open: State<bool>) -> impl IntoView {
         // On a phone, the first run is above the window.
         browser::scroll_to(0.0);
     };
-    let start_over = move |_| page.update(PageState::start_over);
+    let start_over = move |_| page.update(asking::start_over);
     let cannot_compare =
         move || page.is_comparing() || !page.with_untracked(PageState::has_settings);
     view! {

@@ -4,6 +4,7 @@
 //! The chart shows how the result depends on one setting, the one that the reader touched last. A
 //! setting's `Scale` lists the values that its control offers, each of which is a `Stop`.
 
+use crate::state::explore::asking;
 use crate::web::dom::browser;
 use crate::web::dom::remount::Remount;
 use crate::web::state::{PageState, use_page};
@@ -64,7 +65,7 @@ pub fn Answer(question: &'static Question) -> impl IntoView {
     // The tallest chart decides, so that the controls do not move when the chart changes.
     let height = with_chart.iter().map(Control::chart_height).max();
 
-    let touched = page.memo(PageState::charted_key);
+    let touched = page.memo(asking::charted_key);
     let charted = Memo::new(move |_| {
         let effective = with_chart
             .iter()
@@ -95,12 +96,12 @@ fn SettingRow(control: Control, charted: Memo<Option<Charted>>) -> impl IntoView
     // because its chart has a row for each option, and replaces the list.
     let touch_slider = move || {
         if !is_choice() && setting.is_charted() {
-            page.update(|state| state.chart_by(setting.key));
+            page.update(|state| asking::chart_by(state, setting.key));
         }
     };
     let choose = move |_| {
         if is_choice() && setting.is_charted() {
-            page.update(|state| state.chart_by(setting.key));
+            page.update(|state| asking::chart_by(state, setting.key));
             browser::after_ms(ROWS_MS, || browser::focus(".chart-rows :checked"));
         }
     };
@@ -138,7 +139,7 @@ fn SettingControl(scale: Scale) -> impl IntoView {
     let remark = move || if is_idle.get() { "has no effect here" } else { "" };
     let choose = move |position| {
         if let Some(scale) = scale.try_get_value() {
-            page.update(|state| state.choose_stop(&scale, position));
+            page.update(|state| asking::choose_stop(state, &scale, position));
         }
     };
     let name = label.clone();

@@ -6,6 +6,7 @@ use super::answer::Answer;
 use super::breaking::BreakButton;
 use super::finder::SettingFinder;
 use crate::state::Question;
+use crate::state::explore::demonstration;
 use crate::web::dom::browser;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
@@ -64,7 +65,7 @@ fn QuestionSettings(question: &'static Question) -> impl IntoView {
 #[component]
 fn OwnSettings() -> impl IntoView {
     let page = use_page();
-    let featured = page.with_untracked(PageState::featured_settings);
+    let featured = page.with_untracked(demonstration::featured_settings);
     let count = page.with_untracked(|state| state.run().schema().len());
     let others: Vec<_> = (0..count).filter(|index| !featured.contains(index)).collect();
     view! {

@@ -4,11 +4,14 @@
 use crate::markup::address;
 use crate::markup::top_bar::neighbours;
 use crate::state::Question;
+use crate::state::explore::asking;
+use crate::state::explore::comparing;
+use crate::state::explore::demonstration;
 use crate::web::dom::owned::listen;
 use crate::web::dom::signal::State;
 use crate::web::dom::{bind, browser, site};
 use crate::web::loading::topics;
-use crate::web::state::{PageState, use_page};
+use crate::web::state::use_page;
 use crate::web::widgets::top_bar;
 use leptos::ev;
 use leptos::prelude::*;
@@ -30,7 +33,9 @@ pub fn Heading() -> impl IntoView {
     }
 
     let current =
-        page.memo(|state| if state.has_replaced_text() { None } else { state.question() });
+        page.memo(
+            |state| if demonstration::has_replaced_text(state) { None } else { state.question() },
+        );
     let is_calculator = page.with_untracked(|state| state.has_text() && !state.has_form());
     let own_title = if is_calculator { "Your estimate" } else { "Your simulation" };
     let title = move || current.get().map_or(own_title, |question| question.title).to_string();
@@ -45,7 +50,7 @@ pub fn Heading() -> impl IntoView {
     close_when_left(is_open);
     let stop_comparing = move |_| {
         browser::focus(TITLE);
-        page.update(PageState::toggle_compare);
+        page.update(comparing::toggle_compare);
     };
     let view = view! {
         <div class="question-head">
@@ -102,7 +107,7 @@ fn QuestionLink(question: &'static Question, is_open: State<bool>) -> impl IntoV
             event.prevent_default();
             is_open.set(false);
             browser::focus(TITLE);
-            page.update(|state| state.ask(question));
+            page.update(|state| asking::ask(state, question));
         }
     };
     let href = format!("#/{}?{QUESTION_KEY}={}", question.run.slug, question.name);

@@ -16,6 +16,7 @@ mod tabs;
 mod undo;
 
 use crate::markup::address;
+use crate::state::steps::navigation;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::site;
 use crate::web::state::{PageState, Place, Tab, use_page, way_back};
@@ -120,7 +121,7 @@ fn WayBack(place: Place) -> impl IntoView {
             <button
                 type="button"
                 class="primary"
-                on:click=move |_| page.update(PageState::back_to_lesson)
+                on:click=move |_| page.update(navigation::back_to_lesson)
             >
                 "← Back to the lesson"
             </button>

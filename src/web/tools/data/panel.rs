@@ -11,6 +11,7 @@ use super::source::{Source, SourceField, SourceInput};
 use crate::explainers::READING;
 use crate::markup::address::topic_thumbnail;
 use crate::recognition;
+use crate::state::explore::imported;
 use crate::web::dom::browser;
 use crate::web::dom::owned::Timer;
 use crate::web::dom::remount::Remount;
@@ -197,7 +198,7 @@ fn ToSimulator(importer: Importer, is_configuration: bool) -> impl IntoView {
             TimeoutFuture::new(PAINT_MS).await;
             page.layout.dialog.set(None);
             page.layout.breaking.set(false);
-            page.update(|state| state.use_imported_data(imported));
+            page.update(|state| imported::use_imported_data(state, imported));
             // The closing dialog moves the keyboard focus, so this waits for a moment.
             TimeoutFuture::new(PAINT_MS).await;
             match destination {

@@ -1,6 +1,8 @@
 //! The dialog that lists a topic's lessons.
 
 use crate::learning::speaker_notes::link_for_students;
+use crate::state::steps::navigation;
+use crate::state::steps::order;
 use crate::web::dom::{browser, frame};
 use crate::web::state::use_page;
 use crate::web::tools::authoring::dropping::FileButton;
@@ -21,8 +23,11 @@ pub fn LessonsDialog() -> impl IntoView {
             <SlideDownloads source=move || Source::Lesson(lesson) />
         }
     };
-    let downloadable =
-        if frame::embedded() { None } else { page.with_untracked(|state| state.lesson_here()) };
+    let downloadable = if frame::embedded() {
+        None
+    } else {
+        page.with_untracked(|state| order::lesson_here(state))
+    };
     view! {
         <p>{page.with_untracked(|state| state.run().meta().question)}</p>
         <LessonList />
@@ -40,7 +45,7 @@ fn OpenLessonButtons(lesson: &'static Lesson) -> impl IntoView {
     let page = use_page();
     let explore = move |_| {
         page.layout.dialog.set(None);
-        page.update(|state| state.leave_lesson());
+        page.update(|state| navigation::leave_lesson(state));
     };
     view! {
         <button type="button" on:click=explore>"Explore on your own"</button>

@@ -3,6 +3,7 @@
 
 use crate::markup::algorithm::{self, DECIDED, RAN};
 use crate::markup::handle;
+use crate::state::steps::walkthrough;
 use crate::web::dom::bind::Bound;
 use crate::web::dom::owned::effect;
 use crate::web::dom::signal::State;
@@ -62,8 +63,8 @@ impl Stepper {
                 state.lesson.step().is_some_and(|shown| std::ptr::eq(shown, step))
             });
             if is_shown {
-                let recorded = page.with_untracked(|state| state.walkthrough(step));
-                untrack(|| page.update(|state| state.rest_at_events(&recorded)));
+                let recorded = page.with_untracked(|state| walkthrough::record(state, step));
+                untrack(|| page.update(|state| walkthrough::rest_at_events(state, &recorded)));
                 walkthrough.set(Arc::new(recorded));
             }
         });
@@ -132,7 +133,7 @@ impl Stepper {
         list.on(ev::change, move |event| {
             let word = event_target_value(&event);
             let walkthrough = self.walkthrough.get_untracked();
-            page.update(|state| state.follow_actor(&walkthrough, &word));
+            page.update(|state| walkthrough::follow_actor(state, &walkthrough, &word));
         });
         list.flag("hidden", move || !self.with(|cursor| cursor.has_several_actors()));
         let options =
@@ -153,7 +154,7 @@ impl Stepper {
         let Some(event) = event else { return };
         let walkthrough = self.walkthrough.get_untracked();
         self.has_reader_stepped.set(true);
-        self.page.update(|state| state.show_event(&walkthrough, event));
+        self.page.update(|state| walkthrough::show_event(state, &walkthrough, event));
     }
 }
 

@@ -4,10 +4,11 @@
 use super::{Extent, binding};
 use crate::markup::algorithm;
 use crate::markup::{Words, div, fragment, handle, tag};
+use crate::state::steps::playing;
 use crate::web::dom::bind::Bound;
 use crate::web::dom::{browser, frame};
 use crate::web::loading::{LoadingPart, Missing, load_style};
-use crate::web::state::{PageState, use_page};
+use crate::web::state::use_page;
 use crate::web::widgets::words::about_run;
 use leptos::prelude::*;
 use teaching::Step;
@@ -55,7 +56,7 @@ fn build(step: &'static Step, extent: Extent, listings: &str) -> AnyView {
             handle::PROSE.div().children(after.iter().map(|block| words.block(block))),
         ])
     };
-    about_run(&page.with_untracked(PageState::outcome), &write, &|root| {
+    about_run(&page.with_untracked(playing::outcome), &write, &|root| {
         if let Some(pane) = root.try_find(handle::LISTING) {
             fill_listing(&pane, &rules, listings);
         }

@@ -5,6 +5,7 @@
 //! elsewhere, from a preset or a slider, is written into the field.
 
 use super::own_lines::OwnLines;
+use crate::state::editor;
 use crate::web::dom::bind::{body, target_of};
 use crate::web::dom::browser;
 use crate::web::dom::owned::effect;
@@ -92,7 +93,7 @@ impl Editor {
     /// out.
     pub fn check_insertion(self, event: &ev::InputEvent) {
         let Some(inserted) = browser::field(event, "data").as_string() else { return };
-        if self.page.try_update(|state| state.check_text(&inserted)) == Some(false) {
+        if self.page.try_update(|state| editor::check_text(state, &inserted)) == Some(false) {
             event.prevent_default();
         }
     }
@@ -100,7 +101,7 @@ impl Editor {
     /// Passes what the reader has typed to the run. If the run refuses it, the field is reset.
     pub fn type_text(self, text: &str) {
         let before = self.draft.get_untracked();
-        if self.page.try_update(|state| state.type_text(text)) == Some(true) {
+        if self.page.try_update(|state| editor::type_text(state, text)) == Some(true) {
             self.keep(text);
         } else {
             self.fill_field(text, &before);
@@ -109,7 +110,7 @@ impl Editor {
     }
 
     pub fn set_text(self, text: &str) {
-        if self.page.try_update(|state| state.set_text(text)) == Some(true) {
+        if self.page.try_update(|state| editor::set_text(state, text)) == Some(true) {
             self.show_edit(text);
         }
     }

@@ -7,6 +7,7 @@ use super::editor::{provide_editor, use_editor};
 use super::names::{Autocomplete, LIST_ID, NameList};
 use super::roles::{self, RoleButtons};
 use super::rows::{self, Line};
+use crate::state::editor;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::rows::bind_rows;
 use crate::web::dom::signal::State;
@@ -66,7 +67,7 @@ fn PutBackButton() -> impl IntoView {
     });
     let put_back = move |_| {
         if let Some(text) = replaced.get_untracked() {
-            page.update(|state| _ = state.set_text(&text));
+            page.update(|state| _ = editor::set_text(state, &text));
         }
     };
     view! {

@@ -1,6 +1,7 @@
 //! A slider and a field for each number of a calculator's text.
 
 use super::buttons::CopyButtons;
+use crate::state::editor;
 use crate::web::dom::owned::effect;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
@@ -62,7 +63,7 @@ fn MoreNumbers(sliders: Memo<Vec<Slider>>) -> impl IntoView {
 fn EmptySheetButton() -> impl IntoView {
     let page = use_page();
     let start = move |_| {
-        page.update(|state| _ = state.set_text(""));
+        page.update(|state| _ = editor::set_text(state, ""));
         page.layout.tab.set(Tab::Text);
         browser::after_ms(0, || browser::focus(".pad-paper textarea"));
     };
@@ -104,7 +105,7 @@ fn Number(sliders: Memo<Vec<Slider>>, nth: usize, label: String) -> impl IntoVie
         refusal.set(String::new());
     });
     let set = move |value: String| {
-        let error = page.try_update(|state| state.slide(nth, &value).err()).flatten();
+        let error = page.try_update(|state| editor::slide(state, nth, &value).err()).flatten();
         refusal.set(error.unwrap_or_default());
     };
     // The stops are the values at which the slider can rest. They are kept as long as the value is

@@ -1,6 +1,7 @@
 //! Pressing or dragging in a curve moves its dot, and with it the setting.
 
 use crate::markup::handle;
+use crate::state::explore::asking;
 use crate::web::dom::bind::{Bound, happened_in};
 use crate::web::dom::owned::{effect, listen};
 use crate::web::dom::signal::State;
@@ -23,7 +24,7 @@ pub fn drag_dot(body: NodeRef<html::Div>, plan: State<Option<Plan>>, dot: Memo<O
         // The cast makes a negative number 0.
         let stop = ((share * last as f64).round() as usize).min(last);
         if dot.get_untracked() != Some(stop) {
-            page.update(|state| state.choose_stop(&plan.scale, stop));
+            page.update(|state| asking::choose_stop(state, &plan.scale, stop));
         }
     };
     effect(move || {

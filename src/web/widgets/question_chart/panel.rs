@@ -9,12 +9,13 @@ use super::computation::Computation;
 use super::dragging::drag_dot;
 use super::rows::Rows;
 use crate::markup::question_chart::{self, curves};
+use crate::state::explore::demonstration;
 use crate::state::own_figure::chart_named;
 use crate::web::dom::markup::markup;
 use crate::web::dom::owned::effect;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
-use crate::web::state::{PageState, use_page};
+use crate::web::state::use_page;
 use leptos::prelude::*;
 use link::figure::{CHART_KEY, RESULT_KEY};
 use questions::{Chart, Plan, Scale};
@@ -89,7 +90,7 @@ pub fn Panel(
 
     let heading = Memo::new(move |_| heading.get());
     // The plan's note is about the question's example text, and is hidden if that text is replaced.
-    let has_replaced_text = page.memo(PageState::has_replaced_text);
+    let has_replaced_text = page.memo(demonstration::has_replaced_text);
     let note = move || {
         if is_outside_chart.get() {
             OUTSIDE_CHART_NOTE.into()

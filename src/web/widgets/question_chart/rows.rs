@@ -1,6 +1,7 @@
 //! The chart of a choice: a radio button for each option, with a bar for each result.
 
 use crate::markup::question_chart::{Axis, colour_class};
+use crate::state::explore::asking;
 use crate::web::dom::signal::State;
 use crate::web::state::use_page;
 use leptos::prelude::*;
@@ -18,7 +19,7 @@ pub fn Rows(
         let scale = scale.clone();
         let choose = move |_| {
             page.update(|state| {
-                state.choose_stop(&scale, stop);
+                asking::choose_stop(state, &scale, stop);
                 state.end_series();
             });
         };

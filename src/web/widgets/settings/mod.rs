@@ -5,6 +5,7 @@ mod number;
 mod row;
 
 use super::calculator::CalculatorSliders;
+use crate::state::explore::demonstration;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use crate::web::state::{Side, use_page};
@@ -69,7 +70,7 @@ pub fn SettingRows(indices: Vec<usize>) -> impl IntoView {
 pub fn fold_title(name: &'static str, indices: Vec<usize>) -> Memo<String> {
     use_page().input_memo(move |state| {
         // The values with which the topic first opens do not count as changed.
-        let first = state.first_settings();
+        let first = demonstration::first_settings(state);
         let has_question = state.question().is_some();
         let run = state.edited_run();
         let is_changed = |&(index, spec): &(usize, &'static SettingSpec)| {
@@ -113,12 +114,9 @@ pub fn Caveats() -> impl IntoView {
     let page = use_page();
     // Warnings about the settings with which the topic first opens are left out, since the reader
     // has not chosen those.
-    let initial =
-        page.with_untracked(
-            |state| {
-                if state.is_first_view() { state.run().caveats() } else { Vec::new() }
-            },
-        );
+    let initial = page.with_untracked(|state| {
+        if demonstration::is_first_view(state) { state.run().caveats() } else { Vec::new() }
+    });
     let caveats = page.input_memo(move |state| {
         let mut caveats = state.edited_extras().map(caveats_of).unwrap_or_default();
         caveats.retain(|caveat| !initial.contains(caveat));
@@ -155,7 +153,8 @@ pub fn PartButtons() -> impl IntoView {
         return None;
     }
     let offered = move || parts.iter().filter(|part| part.has_button());
-    let is_useful = move |part: &Part| page.with_input(|state| state.has_use_for(part.key));
+    let is_useful =
+        move |part: &Part| page.with_input(|state| demonstration::has_use_for(state, part.key));
     let button = move |part: &'static Part| {
         view! {
             <button

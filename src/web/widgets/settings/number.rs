@@ -2,6 +2,7 @@
 //! read, or suggests what may have been meant.
 
 use super::row::control_id;
+use crate::state::explore::demonstration;
 use crate::web::dom::browser;
 use crate::web::dom::owned::Timer;
 use crate::web::dom::remount::Remount;
@@ -49,7 +50,8 @@ pub fn NumberControls(
         page.percent_computed();
         page.with_input(|state| state.edited_run().setting_value(index))
     };
-    let drag = move |wanted| page.update(|state| state.choose_setting(index, wanted));
+    let drag =
+        move |wanted| page.update(|state| demonstration::choose_setting(state, index, wanted));
     let end_drag = move || page.update(PageState::end_series);
     let shown = bind_slider(slider, spec.limited_to(limit), value, drag, end_drag);
 

@@ -1,6 +1,7 @@
 //! One row of a topic's settings form: a setting's name, control and help.
 
 use super::number::{LastInput, NumberControls};
+use crate::state::explore::demonstration;
 use crate::web::dom::signal::State;
 use crate::web::state::use_page;
 use crate::web::widgets::field::bind_value;
@@ -146,7 +147,7 @@ pub fn SeedRow() -> impl IntoView {
     view! {
         <div
             class="knob inline"
-            hidden=move || page.with_input(|state| !state.has_use_for("seed"))
+            hidden=move || page.with_input(|state| !demonstration::has_use_for(state, "seed"))
         >
             <Labelled id="seed" label="Seed" help=HELP>
                 <input id="seed" class="text" inputmode="numeric" node_ref=field />

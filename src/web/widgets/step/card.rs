@@ -1,10 +1,11 @@
 //! The card with a step's picture, its controls or caption, and the play bar.
 
 use crate::markup::{self, Words};
+use crate::state::steps::playing;
 use crate::web::dom::frame;
 use crate::web::dom::remount::Remount;
 use crate::web::paint::canvas::Fit;
-use crate::web::state::{PageState, Place, use_page};
+use crate::web::state::{Place, use_page};
 use crate::web::widgets::caption::{Announcer, Caption};
 use crate::web::widgets::charts::StepCharts;
 use crate::web::widgets::computing::Computing;
@@ -95,7 +96,7 @@ fn UnderPicture(step: &'static Step, is_altered: bool) -> impl IntoView {
 #[component]
 fn LiveValues(step: &'static Step) -> impl IntoView {
     let page = use_page();
-    let quoted = page.with_untracked(PageState::outcome);
+    let quoted = page.with_untracked(playing::outcome);
     let write = |words: Words| {
         let values =
             words.run.and_then(|run| markup::run_marks::live_values(step, run.extras()?, &quoted));

@@ -3,6 +3,9 @@
 //! A `Place` is a step in a lesson. The `Leaf` says whether that step itself is shown, or the
 //! lesson's opening or recap.
 
+use crate::state::steps::navigation;
+use crate::state::steps::onward;
+use crate::state::steps::order;
 use crate::web::dom::{browser, frame};
 use crate::web::state::{Leaf, PageState, Phase, Place, use_page, way_back};
 use leptos::html::H1;
@@ -29,7 +32,7 @@ pub fn Navigation(place: Place, leaf: Leaf, heading: NodeRef<H1>) -> impl IntoVi
         way_back::go_on(page);
         focus_heading();
     };
-    let can_go_back = page.memo(PageState::can_go_back);
+    let can_go_back = page.memo(onward::can_go_back);
     // The Next button stands out once the question is answered.
     let next_class = move || {
         if leaf == Leaf::Step && page.phase() == Phase::Unanswered {
@@ -52,14 +55,14 @@ pub fn Navigation(place: Place, leaf: Leaf, heading: NodeRef<H1>) -> impl IntoVi
 }
 
 fn next_label(state: &PageState, place: Place) -> &'static str {
-    if state.lesson.leaf == Leaf::Opening || state.is_before_recap() {
+    if state.lesson.leaf == Leaf::Opening || onward::is_before_recap(state) {
         return "Next →";
     }
     // The reader has come from elsewhere, such as a course, and returns there.
     if way_back::from(place).is_some() {
         return "Done →";
     }
-    match state.next_place(place) {
+    match onward::next_place(state, place) {
         Some(next) if !next.is_in(place.lesson) => "Next lesson",
         Some(_) => "Next →",
         None if frame::embedded() => "From the start",
@@ -70,7 +73,7 @@ fn next_label(state: &PageState, place: Place) -> &'static str {
 /// How far the reader is in the lesson.
 #[component]
 fn Dots(place: Place) -> impl IntoView {
-    let order = use_page().with_untracked(|state| state.step_order(place));
+    let order = use_page().with_untracked(|state| order::step_order(state, place));
     let position = order.iter().position(|step| *step == place.step).unwrap_or(0);
     let dot = |index: usize| view! { <i class:on={index <= position} /> };
     view! {
@@ -85,7 +88,7 @@ fn Dots(place: Place) -> impl IntoView {
 pub fn LessonList() -> impl IntoView {
     let page = use_page();
     let own = page.place().map(|place| place.lesson).filter(|lesson| lesson.own.is_some());
-    let lessons = own.into_iter().chain(page.with_untracked(PageState::offered_lessons));
+    let lessons = own.into_iter().chain(page.with_untracked(order::offered_lessons));
     view! {
         <ol class="bare chapters">
             {lessons.map(|lesson| view! { <LessonLine lesson /> }).collect_view()}
@@ -99,7 +102,7 @@ fn LessonLine(lesson: &'static Lesson) -> impl IntoView {
     let is_current = page.place().is_some_and(|here| here.is_in(lesson));
     let open = move |_| {
         page.layout.dialog.set(None);
-        page.update(|state| state.enter_lesson(lesson));
+        page.update(|state| navigation::enter_lesson(state, lesson));
         // The heading takes the focus once this list is gone.
         browser::after_ms(0, || browser::focus(".lesson h1"));
     };

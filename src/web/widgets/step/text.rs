@@ -4,10 +4,12 @@
 use super::navigation::{LessonList, Navigation};
 use crate::markup::run_marks::Described;
 use crate::markup::{self, Words, prompts, tag};
+use crate::state::steps::described;
+use crate::state::steps::playing;
 use crate::web::dom::owned::{Timer, effect};
 use crate::web::dom::remount::Remount;
 use crate::web::dom::{browser, frame};
-use crate::web::state::{Dialog, Leaf, PageState, Phase, Place, use_page, way_back};
+use crate::web::state::{Dialog, Leaf, Phase, Place, use_page, way_back};
 use crate::web::widgets::algorithm::{Algorithm, Extent};
 use crate::web::widgets::alternatives::AlternativesTable;
 use crate::web::widgets::controls;
@@ -133,7 +135,7 @@ fn StepText(step: &'static Step, column: NodeRef<Div>, explanation: NodeRef<Div>
     view! {
         <AboutRun step described=Described::Start>
             <div class="premise" data-past=move || has_prompt && is_explained.get()>
-                <Prose text=step.lead readouts=page.with_untracked(PageState::outcome) />
+                <Prose text=step.lead readouts=page.with_untracked(playing::outcome) />
                 {step.ask.as_ref().map(|ask| view! { <Introduction ask /> })}
             </div>
             <Show when=move || page.phase() == Phase::Explained>
@@ -142,7 +144,7 @@ fn StepText(step: &'static Step, column: NodeRef<Div>, explanation: NodeRef<Div>
             {step.task.is_none().then(told)}
         </AboutRun>
         {step.task.is_some().then(about_solution)}
-        <MarkAnnouncer is_marked=page.memo(PageState::has_left_start) />
+        <MarkAnnouncer is_marked=page.memo(described::has_left_start) />
     }
 }
 
@@ -155,7 +157,7 @@ fn Explanation(step: &'static Step) -> impl IntoView {
         }
         .into_any();
     }
-    let readouts = use_page().with_untracked(PageState::outcome);
+    let readouts = use_page().with_untracked(playing::outcome);
     view! { <Prose text=step.text readouts /> }.into_any()
 }
 
@@ -189,7 +191,7 @@ fn Task(step: &'static Step) -> impl IntoView {
         markup::div("step-task")
             .children([prompts::task(task, words), prompts::task_help(task, words)])
     };
-    let outcome = page.with_untracked(PageState::outcome);
+    let outcome = page.with_untracked(playing::outcome);
     Some(about_run(&outcome, &write, &|card| {
         controls::bind_task(card, page);
         run_marks::bind(card, page, step);

@@ -144,8 +144,8 @@ fn properties_may_be_set_before_the_script_loads(page: &mut Page) -> Result<()> 
     let body = "<script>const it = document.createElement('moving-parts'); it.id = 'a'; it.explainer = 'quorum';
         it.lesson = 'overlap'; it.steps = '1-3'; it.step = 2; it.autoplay = false; it.controls = 'caption';
         document.body.append(it)</script><script src=\"FIGURES/embed.js\"></script>";
-    let lessons = moving_parts::explainers::find("quorum").context("no quorum")?.lessons;
-    let slug = lessons()[1].slug;
+    let entry = moving_parts::explainers::find("quorum").context("no quorum")?;
+    let slug = teaching::lessons_of(entry)[1].slug;
     let host = Host::open(page, &html("", &body.replace("overlap", slug)))?;
     let first = state(page, "#a")?;
     equal("step", (&first["lesson"], &first["step"]), (&json!(slug), &json!(2)))?;

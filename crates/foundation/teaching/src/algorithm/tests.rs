@@ -3,6 +3,7 @@
 use super::LineStatus::{Decided, NotRun, Ran, Variable};
 use super::*;
 use draw::scene::Subject;
+use explainer::player::Stop;
 use sim::{Micros, Queue, trace, trace_state};
 use std::ops::RangeInclusive;
 

@@ -7,6 +7,7 @@ use super::marks::Mark;
 use super::panel::Searching;
 use super::recipe::RecipeCard;
 use crate::state::Difference;
+use crate::state::explore::counterexample;
 use crate::web::dom::owned::effect;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
@@ -23,7 +24,7 @@ const CROSS: &str = "✕";
 /// The badges for the picture and the timeline: a number for each step, and a cross at the moment
 /// when `check` breaks, if it does. There are none once the user has changed the steps.
 fn marks(state: &PageState, check: &str, found: &Counterexample) -> Vec<Mark> {
-    if !state.has_steps_of(found) {
+    if !counterexample::has_steps_of(state, found) {
         return Vec::new();
     }
     let mark = |(number, DescribedStep { at, what, .. }): (usize, DescribedStep)| Mark {
@@ -60,7 +61,7 @@ pub fn CounterexampleSteps(
 ) -> impl IntoView {
     let page = use_page();
     let finding = searching.report.get_untracked().findings.get(index)?.clone();
-    page.update(|state| state.show_counterexample(&found));
+    page.update(|state| counterexample::show_counterexample(state, &found));
     let Counterexample { steps, why, random_steps, .. } = found.clone();
     let found = StoredValue::new(found);
     effect(move || {
@@ -75,7 +76,8 @@ pub fn CounterexampleSteps(
     // Whether the picture shows the same steps with the remedy's settings.
     let is_remedied = page.input_memo(move |state| match offer.get() {
         Some(Offer::Remedy(remedy)) => {
-            state.has_settings_of(&remedy) && state.has_steps_of(&found.read_value())
+            counterexample::has_settings_of(state, &remedy)
+                && counterexample::has_steps_of(state, &found.read_value())
         }
         _ => false,
     });
@@ -86,7 +88,9 @@ pub fn CounterexampleSteps(
     let title = move || if is_remedied.get() { "The same steps" } else { "How it breaks" };
     let breach = with_links_only(&capitalised(why.trim_end_matches('.'))) + ".";
     let step = move |(number, step)| view! { <StepButton number step found is_remedied /> };
-    let replay = move |_| page.update(|state| state.replay_counterexample(&found.read_value()));
+    let replay = move |_| {
+        page.update(|state| counterexample::replay_counterexample(state, &found.read_value()))
+    };
     Some(view! {
         <div class="counterexample">
             <div class="heading-row">
@@ -115,8 +119,8 @@ fn StepButton(
     let page = use_page();
     let DescribedStep { at, what, sentence } = step;
     let seek = move |state: &mut PageState| {
-        if !state.has_steps_of(&found.read_value()) {
-            state.show_counterexample(&found.read_value());
+        if !counterexample::has_steps_of(state, &found.read_value()) {
+            counterexample::show_counterexample(state, &found.read_value());
         }
         state.pause_at(at);
     };
@@ -174,10 +178,12 @@ fn RemedyOffer(
     let shown = Memo::new(move |_| if is_remedied.get() { differences.get() } else { Vec::new() });
     let switch = move |_| match offer.get_untracked() {
         Some(Offer::Remedy(remedy)) if !is_remedied.get_untracked() => {
-            let changes = page.try_update(|state| state.show_remedy(&found.read_value(), &remedy));
+            let changes = page.try_update(|state| {
+                counterexample::show_remedy(state, &found.read_value(), &remedy)
+            });
             differences.set(changes.unwrap_or_default());
         }
-        _ => page.update(|state| state.show_counterexample(&found.read_value())),
+        _ => page.update(|state| counterexample::show_counterexample(state, &found.read_value())),
     };
     view! {
         <Remount on=recipe let:recipe>

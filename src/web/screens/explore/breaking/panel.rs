@@ -7,11 +7,12 @@
 use super::Breaking;
 use super::counterexample::CounterexampleSteps;
 use super::faults::Faults;
+use crate::state::explore::counterexample;
 use crate::web::dom::browser;
 use crate::web::dom::owned::{Timer, effect};
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
-use crate::web::state::{PageState, use_page};
+use crate::web::state::use_page;
 use explainer::faults::Planner;
 use failure_search::{RUNS, Report, Search, Stage};
 use leptos::html;
@@ -79,7 +80,7 @@ fn default_selection(report: &Report) -> Option<usize> {
 #[component]
 pub fn Panel(breaking: Breaking, planner: Planner) -> impl IntoView {
     let page = use_page();
-    let own_run = StoredValue::new_local(page.try_update(PageState::set_aside).flatten());
+    let own_run = StoredValue::new_local(page.try_update(counterexample::set_aside).flatten());
     // Every search starts from the reader's own run, and not from a counterexample.
     let input = StoredValue::new_local(page.extras().with_untracked(|run| run.version()));
     let searching = Searching {
@@ -92,7 +93,7 @@ pub fn Panel(breaking: Breaking, planner: Planner) -> impl IntoView {
     let bring_back = move || {
         page.update(|state| {
             if let Some(own_run) = own_run.get_value() {
-                state.bring_back(own_run);
+                counterexample::bring_back(state, own_run);
             }
         });
     };
@@ -158,7 +159,7 @@ fn GuaranteeRow(searching: Searching, index: usize) -> impl IntoView {
         // A new selection opens its run by itself. A click on the selected row opens it again.
         let is_new_selection = searching.selected.set(Some(index));
         if !is_new_selection {
-            page.update(|state| state.show_counterexample(&found));
+            page.update(|state| counterexample::show_counterexample(state, &found));
         }
     };
     let verdict = move || finding.get().map(|finding| finding.verdict()).unwrap_or_default();

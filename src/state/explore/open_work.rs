@@ -1,7 +1,7 @@
 //! Keeps a page's sheet, design or interview in the store of the user's work, as a link. It looks
 //! only at the page's state, so it does not matter which control has changed that.
 
-use super::PageState;
+use crate::state::PageState;
 use crate::work::{Id, Item, Kind, Store, linked_body};
 use explainer::words::capitalised;
 use explainer::{Parts, revision};
@@ -81,7 +81,7 @@ impl OpenWork {
     }
 
     fn look_at(&mut self, state: &PageState) {
-        self.input = input_of(&state.complete_link());
+        self.input = input_of(&complete_link(state));
         self.wording = if self.kind == Kind::Interview {
             let parts = self.input.parts.iter().filter(|(key, _)| !PASSING_KEYS.contains(&&**key));
             parts.map(|(_, value)| format!("{value}\n")).collect()
@@ -175,7 +175,7 @@ impl OpenWork {
         let after_actions = self.input.actions.last().map_or(0, |(at, _)| at + state.pace());
         let moment = after_actions.min(state.runs.end()).max(state.runs.now());
         let at = if self.kind == Kind::Sheet { Some(moment) } else { None };
-        let link = Link { at, follow: None, back: None, ..state.complete_link() };
+        let link = Link { at, follow: None, back: None, ..complete_link(state) };
         let title = match start_of(&link) {
             Some(start) => capitalised(&start.replace('-', " ")),
             None if self.kind == Kind::Sheet => self.wording.clone(),
@@ -209,10 +209,8 @@ impl OpenWork {
     }
 }
 
-impl PageState {
-    /// The page's address, including a text that is too long for a link.
-    fn complete_link(&self) -> Link {
-        let address = self.address();
-        self.with_long_text(address.clone()).map_or(address, |fragment| link::parse(&fragment).0)
-    }
+/// The page's address, including a text that is too long for a link.
+fn complete_link(state: &PageState) -> Link {
+    let address = state.address();
+    state.with_long_text(address.clone()).map_or(address, |fragment| link::parse(&fragment).0)
 }

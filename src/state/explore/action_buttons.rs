@@ -1,6 +1,6 @@
 //! The buttons in the bar of actions, which keep their places after a press.
 
-use super::PageState;
+use crate::state::PageState;
 use explainer::{ActionButton, PlainPlayer};
 use questions::{Action, Command, MOST_ITEMS};
 

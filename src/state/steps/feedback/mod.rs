@@ -11,7 +11,7 @@ mod advice;
 #[cfg(test)]
 mod tests;
 
-use super::PageState;
+use crate::state::PageState;
 use advice::Trial;
 use explainer::{Player, Readout};
 use std::cmp::Ordering::{self, Equal, Greater, Less};
@@ -19,16 +19,14 @@ use teaching::lesson::Condition;
 use teaching::prose::{plain, with_unit};
 use teaching::{Fact, Step};
 
-impl PageState {
-    /// “Not yet”, with the reason why the reader's run misses the goal of the step's task. This may
-    /// simulate a few variations of that run.
-    pub fn feedback_on_miss(&self) -> String {
-        let reason = self.lesson.shown_step().and_then(|step| {
-            let attempt = self.lesson.attempt.as_ref()?;
-            explain(&Trial { entry: self.topic.entry()?, step, attempt, run: self.extras()? })
-        });
-        reason.map_or("Not yet.".into(), |reason| format!("Not yet: {reason}"))
-    }
+/// “Not yet”, with the reason why the reader's run misses the goal of the step's task. This may
+/// simulate a few variations of that run.
+pub fn feedback_on_miss(state: &PageState) -> String {
+    let reason = state.lesson.shown_step().and_then(|step| {
+        let attempt = state.lesson.attempt.as_ref()?;
+        explain(&Trial { entry: state.topic.entry()?, step, attempt, run: state.extras()? })
+    });
+    reason.map_or("Not yet.".into(), |reason| format!("Not yet: {reason}"))
 }
 
 /// `None` if there is nothing useful to say.

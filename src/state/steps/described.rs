@@ -3,26 +3,24 @@
 //! No text is searched for numbers or claims. Every text of a step describes one run, and is marked
 //! whenever the figure shows another.
 
-use super::PageState;
+use crate::state::PageState;
 use explainer::SettingSpec;
 use explainer::overlay::NOTE_KEY;
 use link::Link;
 use teaching::lesson::Attempt;
 
-impl PageState {
-    /// Whether the reader's run differs from the step's own. A control that is back at its first
-    /// value makes no difference.
-    pub fn has_left_start(&self) -> bool {
-        self.lesson.attempt.is_some()
-            && self.lesson.shown_step().is_some_and(|step| !self.shows_run(&step.attempt()))
-    }
+/// Whether the reader's run differs from the step's own. A control that is back at its first
+/// value makes no difference.
+pub fn has_left_start(state: &PageState) -> bool {
+    state.lesson.attempt.is_some()
+        && state.lesson.shown_step().is_some_and(|step| !shows_run(state, &step.attempt()))
+}
 
-    /// Whether the step's figure has the settings and actions of this run.
-    pub fn shows_run(&self, described: &Attempt) -> bool {
-        let Some(step) = self.lesson.shown_step() else { return false };
-        let shown = self.lesson.attempt.as_ref().map_or_else(|| step.link(), |it| it.link.clone());
-        has_same_input(self.run().schema(), &shown, &described.link)
-    }
+/// Whether the step's figure has the settings and actions of this run.
+pub fn shows_run(state: &PageState, described: &Attempt) -> bool {
+    let Some(step) = state.lesson.shown_step() else { return false };
+    let shown = state.lesson.attempt.as_ref().map_or_else(|| step.link(), |it| it.link.clone());
+    has_same_input(state.run().schema(), &shown, &described.link)
 }
 
 fn has_same_input(schema: &[SettingSpec], one: &Link, other: &Link) -> bool {
@@ -48,24 +46,25 @@ fn value_of<'a>(link: &'a Link, key: &str) -> Option<&'a str> {
 
 #[cfg(test)]
 mod tests {
+    use crate::state::steps::described;
     use crate::state::tests::open;
 
     #[test]
     fn a_setting_leaves_the_start_until_it_is_moved_back() {
         let mut state = open("#/cache?lesson=production.5");
-        assert!(!state.has_left_start());
+        assert!(!described::has_left_start(&state));
         state.attempt_setting("capacity", "10");
-        assert!(state.has_left_start());
+        assert!(described::has_left_start(&state));
         state.attempt_setting("capacity", "60");
-        assert!(!state.has_left_start());
+        assert!(!described::has_left_start(&state));
     }
 
     #[test]
     fn an_action_leaves_the_start_although_the_text_quotes_no_number() {
         let mut state = open("#/databases?lesson=rows.2");
         state.act("post(1)");
-        assert!(state.has_left_start());
+        assert!(described::has_left_start(&state));
         state.restart_step(None);
-        assert!(!state.has_left_start());
+        assert!(!described::has_left_start(&state));
     }
 }

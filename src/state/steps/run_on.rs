@@ -4,7 +4,7 @@
 //! each result that is finished when the author's figure rests is *awaited* in the reader's run too.
 //! Other results, such as a count of requests so far, describe a moment in both.
 
-use super::PageState;
+use crate::state::PageState;
 use explainer::{Entry, Player, Readout, Verdict};
 use sim::Micros;
 use teaching::ending::{Outlook, outlook};
@@ -44,7 +44,7 @@ impl StepResult {
 
 /// How the reader's run of a step ends.
 #[derive(Clone, Default)]
-pub(super) struct Ending {
+pub struct Ending {
     /// The moment at which the awaited results are finished.
     pub until: Micros,
     /// The awaited results that are still growing when the figure rests.
@@ -93,77 +93,78 @@ pub fn awaited_results(entry: &Entry, step: &'static Step) -> Vec<StepResult> {
     awaited
 }
 
-impl PageState {
-    /// Finds out where the reader's run of the step ends. That run must be computed.
-    pub(super) fn find_ending(&mut self) {
-        let (Some(step), Some(attempt)) = (self.lesson.step(), &self.lesson.attempt) else {
-            return;
-        };
-        let planned_end = attempt.until;
-        let Some(entry) = self.topic.entry() else { return };
-        let awaited = self.lesson.awaited.get_or_insert_with(|| awaited_results(entry, step));
-        let Some(run) = self.runs.first_mut().extras_mut() else { return };
+/// Finds out where the reader's run of the step ends. That run must be computed.
+pub(in crate::state) fn find_ending(state: &mut PageState) {
+    let (Some(step), Some(attempt)) = (state.lesson.step(), &state.lesson.attempt) else {
+        return;
+    };
+    let planned_end = attempt.until;
+    let Some(entry) = state.topic.entry() else { return };
+    let awaited = state.lesson.awaited.get_or_insert_with(|| awaited_results(entry, step));
+    let Some(run) = state.runs.first_mut().extras_mut() else { return };
 
-        // A goal may be to finish in time, so more time must never turn a miss into a success.
-        let now = run.now();
-        let may_run_on = step.task.as_ref().is_none_or(|task| {
-            run.seek(planned_end);
-            task.is_solved(run)
-        });
-        let mut ending = Ending::default();
-        for &result in awaited.iter() {
-            match result.outlook(run, planned_end) {
-                Outlook::FinishesAt(moment) if may_run_on => {
-                    ending.until = ending.until.max(moment)
-                }
-                Outlook::FinishesAt(_) | Outlook::NeverFinishes => ending.unfinished.push(result),
-                Outlook::Finished | Outlook::Momentary => {}
-            }
+    // A goal may be to finish in time, so more time must never turn a miss into a success.
+    let now = run.now();
+    let may_run_on = step.task.as_ref().is_none_or(|task| {
+        run.seek(planned_end);
+        task.is_solved(run)
+    });
+    let mut ending = Ending::default();
+    for &result in awaited.iter() {
+        match result.outlook(run, planned_end) {
+            Outlook::FinishesAt(moment) if may_run_on => ending.until = ending.until.max(moment),
+            Outlook::FinishesAt(_) | Outlook::NeverFinishes => ending.unfinished.push(result),
+            Outlook::Finished | Outlook::Momentary => {}
         }
-        run.seek(now);
-        self.lesson.ending = ending;
     }
+    run.seek(now);
+    state.lesson.ending = ending;
+}
 
-    /// Whether a result is still growing although the figure rests.
-    pub fn is_unfinished(&self, result: StepResult) -> bool {
-        self.is_at_end_of_step() && self.lesson.ending.unfinished.contains(&result)
-    }
+/// Whether a result is still growing although the figure rests.
+pub fn is_unfinished(state: &PageState, result: StepResult) -> bool {
+    state.is_at_end_of_step() && state.lesson.ending.unfinished.contains(&result)
+}
 
-    /// Says “at least” before an unfinished number.
-    pub fn qualified(&self, readout: Readout) -> Readout {
-        let is_unfinished = self.is_unfinished(StepResult::Readout(readout.key));
-        if is_unfinished { readout.at_least() } else { readout }
-    }
+/// Says “at least” before an unfinished number.
+pub fn qualified(state: &PageState, readout: Readout) -> Readout {
+    let is_unfinished = is_unfinished(state, StepResult::Readout(readout.key));
+    if is_unfinished { readout.at_least() } else { readout }
+}
 
-    /// The number or check that a step is about, as the run has it now. See `fact::evidence`.
-    pub fn evidence(&self, step: &Step, final_readouts: &[Readout]) -> Option<Evidence> {
-        Some(match evidence(self.extras()?, step, final_readouts)? {
-            Evidence::Readout(readout) => Evidence::Readout(self.qualified(readout)),
-            Evidence::Check(check) if self.is_unfinished(StepResult::Check(check.key)) => {
-                Evidence::Check(check).pending()
-            }
-            check @ Evidence::Check(_) => check,
-        })
-    }
+/// The number or check that a step is about, as the run has it now. See `fact::evidence`.
+pub fn shown_evidence(
+    state: &PageState,
+    step: &Step,
+    final_readouts: &[Readout],
+) -> Option<Evidence> {
+    Some(match evidence(state.extras()?, step, final_readouts)? {
+        Evidence::Readout(readout) => Evidence::Readout(qualified(state, readout)),
+        Evidence::Check(check) if is_unfinished(state, StepResult::Check(check.key)) => {
+            Evidence::Check(check).pending()
+        }
+        check @ Evidence::Check(_) => check,
+    })
+}
 
-    /// Whether the step's number is still what it was before the latest action, and so describes
-    /// an earlier event.
-    pub fn is_evidence_outdated(&self, step: &Step) -> bool {
-        let Some(Evidence::Readout(before)) = &self.lesson.evidence_before_action else {
-            return false;
-        };
-        let now = self.extras().and_then(|run| evidence(run, step, &[]));
-        matches!(now, Some(Evidence::Readout(now)) if now == *before)
-    }
+/// Whether the step's number is still what it was before the latest action, and so describes
+/// an earlier event.
+pub fn is_evidence_outdated(state: &PageState, step: &Step) -> bool {
+    let Some(Evidence::Readout(before)) = &state.lesson.evidence_before_action else {
+        return false;
+    };
+    let now = state.extras().and_then(|run| evidence(run, step, &[]));
+    matches!(now, Some(Evidence::Readout(now)) if now == *before)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::state::steps::attempt;
     use crate::state::tests::open;
 
     fn shown_number(state: &PageState) -> String {
-        match state.evidence(state.lesson.step().unwrap(), &[]) {
+        match shown_evidence(state, state.lesson.step().unwrap(), &[]) {
             Some(Evidence::Readout(readout)) => readout.text,
             other => panic!("{other:?}"),
         }
@@ -186,7 +187,7 @@ mod tests {
     fn a_pause_that_never_ends_is_a_lower_bound() {
         let mut state = open("#/kafka?lesson=stop.2");
         state.lesson.answer = Some(Default::default());
-        state.attempt_anew(&|attempt| {
+        attempt::attempt_anew(&mut state, &|attempt| {
             attempt.set("consumers", "1");
             attempt.link.actions = vec![(4 * sim::SECOND, "crash(1)".into())];
         });
@@ -210,11 +211,11 @@ mod tests {
         for action in ["crash(3)", "crash(1)"] {
             state.act(action);
             state.pause_at(state.lesson.step_end());
-            assert!(state.is_evidence_outdated(step), "no majority can end this gap");
+            assert!(is_evidence_outdated(&state, step), "no majority can end this gap");
         }
         state.act("restart(1)");
         state.act("restart(3)");
         state.pause_at(state.lesson.step_end());
-        assert!(!state.is_evidence_outdated(step));
+        assert!(!is_evidence_outdated(&state, step));
     }
 }

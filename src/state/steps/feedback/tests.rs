@@ -2,6 +2,7 @@
 
 use super::advice::{self, Trial};
 use super::*;
+use crate::state::steps::feedback;
 use crate::state::tests::open;
 use explainer::Entry;
 use sim::random::{self, Stream};
@@ -161,7 +162,7 @@ fn more_consumers_are_advised_only_if_they_would_have_a_partition() {
         let mut state = open("#/kafka?lesson=shop.4");
         state.attempt_setting("partitions", partitions);
         state.attempt_setting("consumers", consumers);
-        state.feedback_on_miss()
+        feedback::feedback_on_miss(&state)
     };
     assert!(feedback("4", "1").ends_with("pile up. You need more consumers."));
     assert!(feedback("1", "1").ends_with("pile up. Add partitions, and a consumer for each."));

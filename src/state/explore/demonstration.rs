@@ -1,0 +1,284 @@
+//! Tells the settings that the user has chosen from those that a demonstration has left behind.
+//!
+//! The *first view* is the run with which a topic or a question opens. Like a lesson's steps, it
+//! often has unrealistic settings, such as a short timeout, to make an effect visible. Once the
+//! user explores their own case, these are *leftovers*: the page points them out, and can set them
+//! back to the real system's defaults.
+
+use crate::state::edits::Edit;
+use crate::state::explore::story;
+use crate::state::history::Series;
+use crate::state::{PageState, Side};
+use explainer::player::Change;
+use explainer::{Kind, Player, SettingSpec};
+
+/// A setting that is not at its real default, although the reader has not chosen it.
+#[derive(Clone, Copy, PartialEq)]
+pub struct Leftover {
+    /// The setting's index in the schema.
+    pub index: usize,
+    pub spec: &'static SettingSpec,
+    pub value: i64,
+    pub default: i64,
+}
+
+impl Leftover {
+    /// Whether one of these link parameters gives the setting this value.
+    fn is_among(&self, parts: &[(String, String)]) -> bool {
+        parts.contains(&(self.spec.key.into(), self.spec.write(self.value)))
+    }
+}
+
+/// How many settings Explore shows above “All settings”, unless a link has more.
+const UNFOLDED_SETTINGS: usize = 3;
+
+/// The indices of settings that describe the reader's case, and so are never leftovers. If the
+/// topic does not list such settings itself, they are the unfolded ones that have no real default.
+fn settings_describing_case(settings: &dyn Player) -> Vec<usize> {
+    let defaults = settings.real_defaults();
+    let schema = settings.schema();
+    if !defaults.without_default.is_empty() {
+        return Vec::new();
+    }
+    (0..schema.len())
+        .filter(|index| settings.setting_matters(*index) && !settings.is_setting_folded(*index))
+        .take(UNFOLDED_SETTINGS)
+        .filter(|index| schema[*index].value_in(&defaults.values).is_none())
+        .collect()
+}
+
+fn leftovers_of(settings: &dyn Player, chosen: &[usize]) -> Vec<Leftover> {
+    let defaults = settings.real_defaults();
+    let describing_case = settings_describing_case(settings);
+
+    let mut leftovers = Vec::new();
+    for (index, spec) in settings.schema().iter().enumerate() {
+        let value = settings.setting_value(index);
+        let Some(default) = defaults.of(spec) else { continue };
+        let is_chosen = chosen.contains(&index) || describing_case.contains(&index);
+        // Changing a setting that the reader's data overrides would discard that data.
+        if value != default && !is_chosen && !settings.is_setting_overridden(index) {
+            leftovers.push(Leftover { index, spec, value, default });
+        }
+    }
+    leftovers
+}
+
+/// The start of each line, up to its first number or sign.
+fn names_of_lines(text: &str) -> Vec<&str> {
+    let ends_name = |letter: char| letter.is_numeric() || "=:".contains(letter);
+    let lines = text.lines().filter(|line| !line.trim().is_empty());
+    lines.filter_map(|line| line.split(ends_name).next()).collect()
+}
+
+/// Changes a setting in the form. The run keeps its actions, except for a new example.
+pub fn choose_setting(state: &mut PageState, index: usize, number: i64) {
+    let side = state.comparison.side;
+    follow_outcome(state, Some(Series::Dragging(index)), &|state| {
+        if side == Side::First {
+            state.note_chosen(index);
+            if chooses_example(state, index) {
+                let _ = state.runs.first_mut().begin(Change::Reset);
+            }
+        }
+        state.set_setting(side, index, number);
+    });
+}
+
+/// The index of a calculator's first list, which chooses its example.
+fn example_setting(state: &PageState) -> Option<usize> {
+    if !state.has_worksheet() && !state.has_sliders() {
+        return None;
+    }
+    state.run().schema().iter().position(|spec| matches!(spec.kind, Kind::Choice(_)))
+}
+
+/// Whether a calculator shows an example that the open question does not offer.
+pub(in crate::state) fn has_other_example(state: &PageState) -> bool {
+    let (Some(question), Some(index)) = (state.question(), example_setting(state)) else {
+        return false;
+    };
+    let key = state.run().schema()[index].key;
+    let is_offered = question.settings.iter().any(|setting| setting.key == key);
+    !is_offered && story::chosen_values(state).iter().any(|(chosen, _)| *chosen == index)
+}
+
+/// A calculator's actions have edited its old example, so they go with it.
+fn chooses_example(state: &PageState, index: usize) -> bool {
+    example_setting(state) == Some(index)
+        && state.guided_step().is_none()
+        && !state.run().link().actions.is_empty()
+}
+
+/// Makes a change that may lengthen the run. A user who has reached its outcome, or is playing
+/// towards it, gets to the new outcome.
+fn follow_outcome(state: &mut PageState, series: Option<Series>, change: &dyn Fn(&mut PageState)) {
+    let now = state.runs.now();
+    let is_over = now > 0 && now >= state.run().settled_at();
+    let wants_outcome =
+        if state.playback.is_playing { state.playback.stop_at.is_some() } else { is_over };
+    state.edit(Edit::Settings, series, |state| story::with_roles_recast(state, change));
+    if wants_outcome && state.lesson.place.is_none() {
+        state.play_until_settled();
+    }
+}
+
+/// The first view: the question's run, or else the topic's demonstration.
+fn first_link(state: &PageState) -> link::Link {
+    state
+        .question()
+        .map_or_else(|| state.topic.meta().first_link(), |question| question.run.clone())
+}
+
+/// The settings that the first view overrides, with their initial values.
+pub fn first_settings(state: &PageState) -> Vec<(&'static SettingSpec, i64)> {
+    let parameters = first_link(state).parts;
+    let with_value = |spec: &'static SettingSpec| {
+        let (_, text) = parameters.iter().find(|(key, _)| key == spec.key)?;
+        Some((spec, spec.read(text).ok()?))
+    };
+    state.run().schema().iter().filter_map(with_value).collect()
+}
+
+/// The indices of the settings that Explore shows unfolded when no question is open: all that
+/// differ from their defaults, and then other main settings while there is room.
+pub fn featured_settings(state: &PageState) -> Vec<usize> {
+    let Some(run) = state.extras() else { return Vec::new() };
+    let effective = (0..run.schema().len()).filter(|index| run.setting_matters(*index));
+    let is_changed = |index: &usize| run.setting_value(*index) != run.schema()[*index].default;
+    let (minor, main): (Vec<_>, Vec<_>) =
+        effective.partition(|index| run.is_setting_folded(*index));
+    let mut featured: Vec<_> = main.iter().copied().chain(minor).filter(is_changed).collect();
+    let room = UNFOLDED_SETTINGS.saturating_sub(featured.len());
+    featured.extend(main.into_iter().filter(|index| !is_changed(index)).take(room));
+    featured
+}
+
+/// Each setting of the first run, with its value.
+fn settings_with_values(state: &PageState) -> impl Iterator<Item = (&'static SettingSpec, i64)> {
+    state
+        .run()
+        .schema()
+        .iter()
+        .enumerate()
+        .map(|(index, spec)| (spec, state.run().setting_value(index)))
+}
+
+/// The settings of the first view and of all steps, as links spell them.
+fn demonstrated_values(state: &PageState) -> Vec<(String, String)> {
+    let steps = state.lessons().iter().flat_map(|lesson| lesson.steps).map(|step| step.link());
+    steps.chain([first_link(state)]).flat_map(|link| link.parts).collect()
+}
+
+/// Takes a main setting of the page's link for somebody's choice, if no demonstration has that
+/// value. So a reload does not turn the user's numbers into leftovers.
+pub fn note_choices_of_link(state: &mut PageState) {
+    let demonstrated = demonstrated_values(state);
+    for leftover in all_leftovers(state) {
+        if state.extras().is_some_and(|run| !run.is_setting_folded(leftover.index))
+            && !leftover.is_among(&demonstrated)
+            && leftover.value != leftover.spec.default
+        {
+            state.note_chosen(leftover.index);
+        }
+    }
+}
+
+/// See `SettingRules::has_use_for`.
+pub fn has_use_for(state: &PageState, name: &str) -> bool {
+    state.extras().is_some_and(|run| run.has_use_for(name))
+}
+
+/// Whether the run has the actions of the first view, and no others.
+fn has_script(state: &PageState) -> bool {
+    !state.environment.is_embedded() && state.run().link().actions == first_link(state).actions
+}
+
+/// Whether the run is still the first view, with nothing that the user has changed or done.
+pub fn is_first_view(state: &PageState) -> bool {
+    let first = first_settings(state);
+    let has_first_value = |(spec, value): (&SettingSpec, i64)| {
+        let overridden = first.iter().find(|(first_spec, _)| *first_spec == spec);
+        value == overridden.map_or(spec.default, |(_, first_value)| *first_value)
+    };
+    let is_untouched =
+        !state.run().has_own_data() && settings_with_values(state).all(has_first_value);
+    is_untouched && has_script(state) && !state.runs.are_compared()
+}
+
+/// The indices of the settings that a paste leaves alone unless it states them: all that the
+/// user has chosen, on this page or in its link.
+pub(in crate::state) fn own_settings(state: &PageState) -> Vec<usize> {
+    // The values that come from a demonstration, not from the user.
+    let mut inherited = inherited_first_settings(state);
+    let demonstrated = demonstrated_values(state);
+    for leftover in all_leftovers(state) {
+        if leftover.is_among(&demonstrated) {
+            inherited.push((leftover.spec, leftover.value));
+        }
+    }
+
+    let mut own = Vec::new();
+    for (index, (spec, value)) in settings_with_values(state).enumerate() {
+        let is_changed_by_user = value != spec.default && !inherited.contains(&(spec, value));
+        if state.chosen_settings.contains(&index) || is_changed_by_user {
+            own.push(index);
+        }
+    }
+    own
+}
+
+/// The settings of the first view, if the run has at least half of them. Another link may share
+/// a few by chance.
+fn inherited_first_settings(state: &PageState) -> Vec<(&'static SettingSpec, i64)> {
+    let first = first_settings(state);
+    let shared = settings_with_values(state).filter(|setting| first.contains(setting)).count();
+    if 2 * shared >= first.len() || has_script(state) { first } else { Vec::new() }
+}
+
+fn all_leftovers(state: &PageState) -> Vec<Leftover> {
+    state.extras().map_or(Vec::new(), |run| leftovers_of(run, &state.chosen_settings))
+}
+
+/// The leftovers that have an effect; none in the first view.
+pub fn leftovers(state: &PageState) -> Vec<Leftover> {
+    if is_first_view(state) {
+        return Vec::new();
+    }
+    let mut leftovers = all_leftovers(state);
+    leftovers.retain(|leftover| state.run().setting_matters(leftover.index));
+    leftovers
+}
+
+/// Gives all leftovers their real defaults, also those that have no effect yet.
+pub fn use_real_defaults(state: &mut PageState) {
+    follow_outcome(state, None, &|state| {
+        for Leftover { index, default, .. } in all_leftovers(state) {
+            let _ = state.runs.first_mut().begin(Change::Setting(index, default));
+        }
+        state.recompute();
+    });
+}
+
+/// Whether the text is no longer about the open question, because it is another example, or
+/// fewer than half of its lines are the question's. Their numbers may differ.
+pub fn has_replaced_text(state: &PageState) -> bool {
+    let run = state.run();
+    let Some(question) = state.question() else { return false };
+    if !state.has_text() || !run.has_own_data() {
+        return has_other_example(state);
+    }
+    let parts = run.link().parts;
+    let Some((_, text)) = parts.iter().find(|(key, _)| key == run.text_link_key()) else {
+        return run.data_missing_from_link().is_some();
+    };
+
+    let (name, asked) = &mut *state.calculator.text_of_question.borrow_mut();
+    if *name != question.name {
+        *name = question.name;
+        *asked = state.topic.begin(&question.run).finish_plain().0.annotated_text().text;
+    }
+    let asked = names_of_lines(asked);
+    let own = names_of_lines(text);
+    2 * own.iter().filter(|name| asked.contains(name)).count() < own.len().max(asked.len())
+}

@@ -1,0 +1,237 @@
+//! What the user does to the run of a lesson's step: moving its controls, dragging in its picture,
+//! and solving its task.
+//!
+//! The step itself never changes. The user's changes go into an `Attempt`, which is a link and the
+//! time until which it plays.
+
+use crate::state::PageState;
+use crate::state::steps::run_on;
+use explainer::overlay::{NOTE_KEY, NoteChoice};
+use explainer::player::Change;
+use questions::TimedAction;
+use sim::Micros;
+use teaching::Step;
+use teaching::fact::evidence;
+use teaching::lesson::{Attempt, SheetNumber};
+
+/// For how many seconds a slide plays at most after a “what if”: an action that the presenter
+/// improvises, and that may need longer than the step allows for its own controls.
+const WHAT_IF_SECONDS: u64 = 15;
+
+/// The guided step, unless its question is still open: that is about the step's own run.
+fn changeable_step(state: &PageState) -> Option<&'static Step> {
+    let step = state.guided_step()?;
+    state.open_question().is_none().then_some(step)
+}
+
+/// The user's changes so far, to which another can be added.
+fn attempt_so_far(state: &PageState) -> Option<Attempt> {
+    let step = changeable_step(state)?;
+    let mut attempt = state.lesson.attempt.clone().unwrap_or_else(|| step.attempt());
+    // An author's note is about their own run, and may be false of the user's.
+    attempt.link.parts.retain(|(key, note)| key != NOTE_KEY || note.is_empty());
+    Some(attempt)
+}
+
+pub(in crate::state) fn attempt_setting(state: &mut PageState, key: &str, value: &str) {
+    // As in Explore, a setting replaces a calculator's text that would override it.
+    let overridden =
+        state.setting_index(key).filter(|index| state.run().is_setting_overridden(*index));
+    let text_key = overridden.map(|_| state.run().text_link_key());
+    attempt_anew(state, &|attempt| {
+        attempt.link.parts.retain(|(known, _)| Some(&**known) != text_key);
+        attempt.set(key, value);
+    });
+}
+
+pub fn attempt_sheet_number(
+    state: &mut PageState,
+    number: &SheetNumber,
+    position: usize,
+) -> Result<(), String> {
+    let Some(mut changed) = attempt_so_far(state) else { return Ok(()) };
+    state.seek(state.runs.now().max(changed.earliest_action()));
+    state.finish_work();
+    let Some(run) = state.extras() else { return Ok(()) };
+    number.choose(position, run, &mut changed)?;
+    attempt_anew(state, &|attempt| attempt.clone_from(&changed));
+    Ok(())
+}
+
+/// Plays the step from its start with another value of a setting.
+pub fn replay_with_setting(state: &mut PageState, key: &str, value: &str) {
+    let Some(mut attempt) = attempt_so_far(state) else { return };
+    attempt.set(key, value);
+    state.restart_step(Some(attempt));
+}
+
+/// Plays the run of one row of the step's table from its start.
+pub fn show_row(state: &mut PageState, index: usize) {
+    let table = state.guided_step().and_then(Step::alternatives);
+    let (Some(table), Some(mut attempt)) = (table, attempt_so_far(state)) else { return };
+    table.choose_row(index, &mut attempt.link);
+    state.restart_step(Some(attempt));
+}
+
+/// Switches the fault of the step's table on or off.
+pub fn switch_fault(state: &mut PageState, is_on: bool) {
+    let Some(step) = state.guided_step() else { return };
+    let Some(table) = step.alternatives() else { return };
+    attempt_anew(state, &|attempt| table.switch_fault(is_on, &mut attempt.link, &step.link()));
+}
+
+/// Computes the run anew with a change. A run that plays goes on; any other shows at once what
+/// comes of it.
+pub fn attempt_anew(state: &mut PageState, change: &dyn Fn(&mut Attempt)) {
+    let Some(mut attempt) = attempt_so_far(state) else { return };
+    change(&mut attempt);
+    if !state.playback.is_playing {
+        state.pause();
+    }
+    let link =
+        attempt.link_at(if state.playback.is_playing { state.runs.now() } else { attempt.until });
+    state.lesson.set_attempt(Some(attempt));
+    state.open_run(&link);
+    state.when_ready(go_to_ending);
+}
+
+/// Shows the end of the user's run of the step. A run that plays heads there.
+pub fn go_to_ending(state: &mut PageState) {
+    if state.lesson.attempt.is_none() {
+        return;
+    }
+    run_on::find_ending(state);
+    let end = state.lesson.step_end();
+    if !state.playback.is_playing {
+        state.seek(end);
+    } else if state.playback.stop_at.is_some_and(|stop| stop != end) {
+        state.play_step(end);
+    }
+}
+
+/// Plays the step to its end, as soon as its changed run is computed.
+fn play_attempt(state: &mut PageState) {
+    state.when_ready(|state| {
+        run_on::find_ending(state);
+        state.play_step(state.lesson.step_end());
+    });
+}
+
+pub(in crate::state) fn act_in_step(state: &mut PageState, step: &Step, action: &str, name: &str) {
+    if let Err(why) = attempt_action(state, step, action) {
+        state.messages.refuse(name, &why);
+    }
+}
+
+fn attempt_action(state: &mut PageState, step: &Step, action: &str) -> Result<(), String> {
+    let mut attempt = attempt_so_far(state).ok_or("answer the question first, or skip it")?;
+    let now = state.runs.now();
+    // A reader's action comes after the script that the text is about. In an own figure it
+    // replaces the rest of the script, and on a slide it joins it.
+    let is_own_figure = state.lesson.own_figure.is_some();
+    let mut later = Vec::new();
+    if (is_own_figure || state.lesson.is_presented) && now < attempt.earliest_action() {
+        let done = attempt.link.actions.iter().take_while(|(at, _)| *at <= now).count();
+        later = attempt.link.actions.split_off(done);
+        if is_own_figure {
+            later.clear();
+            attempt.until = now;
+        }
+    }
+    // An algorithm rests only at events. Acting at the time of its last event, or of its last
+    // action, would leave no time in between.
+    let is_at_last_event = state.lesson.last_event_at.is_some_and(|at| at <= now);
+    let is_within_script = step.is_stepped() && now < attempt.earliest_action();
+    let waits_for_end = is_at_last_event || is_within_script;
+    let earliest = if waits_for_end { attempt.until } else { attempt.earliest_action() };
+    let outcome = state.change_at_rest(|run| {
+        run.seek(run.now().max(earliest));
+        run.seek(run.ready_at(action));
+        let before = run.extras().and_then(|run| evidence(run, step, &[]));
+        run.begin(Change::Act(action)).map(|()| before)
+    });
+    // On a slide, a refused action must not play the answer.
+    if outcome.is_err() && !state.lesson.is_presented {
+        play_attempt(state);
+    }
+    let before = outcome?;
+
+    // Until the run is computed, only the time for which the action plays is unknown.
+    let mut so_far = attempt.clone();
+    so_far.link.actions.push((state.runs.now(), action.into()));
+    state.lesson.set_attempt(Some(so_far));
+    let (action, after_action) = (action.to_string(), step.after_action);
+    state.when_ready(move |state| {
+        attempt.acted(state.run(), &action, play_time(state, after_action));
+        continue_attempt(state, attempt, later);
+        state.lesson.evidence_before_action = before;
+    });
+    Ok(())
+}
+
+/// For how long the action that was just done plays. A “what if” on a slide may need longer than
+/// the step's own `after_action`.
+fn play_time(state: &PageState, after_action: Option<Micros>) -> Option<Micros> {
+    if !state.lesson.is_presented {
+        return after_action;
+    }
+    let until_settled = state.run().settled_at() - state.runs.now();
+    after_action.max(Some(until_settled.min(WHAT_IF_SECONDS * state.pace())))
+}
+
+/// Plays on from the user's action, with the step's own actions that were `postponed` for it.
+fn continue_attempt(state: &mut PageState, mut attempt: Attempt, postponed: Vec<TimedAction>) {
+    let acted_at = state.runs.now();
+    // The open run lacks the postponed actions, and still has the author's note.
+    let must_reopen =
+        !postponed.is_empty() || matches!(state.run().overlay().note, NoteChoice::Own(_));
+    for (at, action) in postponed {
+        attempt.link.actions.push((at.max(acted_at), action));
+    }
+    let link = attempt.link_at(acted_at);
+    state.lesson.set_attempt(Some(attempt));
+    if !must_reopen {
+        return play_attempt(state);
+    }
+
+    state.open_run(&link);
+    state.when_ready(|state| {
+        // The user's action may have made a later one impossible, as by crashing the same server
+        // first. That one is dropped, which is no mistake of theirs.
+        state.messages.clear();
+        let possible = state.run().link().actions;
+        if let Some(attempt) = &mut state.lesson.attempt {
+            attempt.link.actions = possible;
+        }
+        play_attempt(state);
+    });
+}
+
+/// Plays the step from its start: as it was written, or with these changes.
+pub(in crate::state) fn restart_step(state: &mut PageState, attempt: Option<Attempt>) {
+    let Some(step) = changeable_step(state) else {
+        return;
+    };
+    state.pause();
+    let link = attempt.as_ref().map_or_else(|| step.link(), |attempt| attempt.link.clone());
+    let waits_for_reader = attempt.is_none() && step.is_stepped();
+    state.lesson.set_attempt(attempt);
+    state.open_run(&link);
+    if !waits_for_reader {
+        play_attempt(state);
+    }
+}
+
+/// Plays the step with the solution of its task.
+pub fn show_solution(state: &mut PageState) {
+    state.lesson.is_solved = true;
+    state.restart_step(state.guided_step().and_then(|step| step.solution(state.entry_of(step)?)));
+}
+
+/// Whether the run meets the goal of the step's task. `None` unless it rests at its end.
+pub fn meets_goal(state: &PageState) -> Option<bool> {
+    let is_at_rest = !state.runs.is_busy() && state.is_at_end_of_step();
+    let task = state.guided_step()?.task.as_ref()?;
+    let run = state.extras()?;
+    is_at_rest.then(|| task.is_solved(run))
+}
