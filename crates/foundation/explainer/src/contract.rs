@@ -4,6 +4,10 @@
 //!
 //! A *run* is one execution of the simulation, determined by settings, a seed and the user's
 //! actions. A *figure* is a simulation that an author has embedded in an article or a website.
+//!
+//! A topic on a kit (`docs/kits.md`) gets its world and `Simulation` from the kit. Rust lets it
+//! implement the other traits for that foreign type only if they name a type of its own crate, so
+//! it writes `impl Drawing<Settings> for World`. That is the only purpose of the parameter `S`.
 
 use crate::optional::{Calculator, Diagram, Strokes, Studies};
 use crate::overlay::{NameGroup, Names};
@@ -19,7 +23,9 @@ use std::hash::Hash;
 
 /// A topic's metadata and its [optional features](crate::optional). Implement it in the topic's
 /// `lib.rs`.
-pub trait Explainer: Simulation + Actions + Drawing + Readouts + Subjects {
+pub trait Explainer<S = <Self as Simulation>::Settings>:
+    Simulation + Actions + Drawing + Readouts + Subjects
+{
     const META: Meta;
     /// Links to other explainers.
     const RELATED: &'static [Related] = &[];
@@ -51,6 +57,9 @@ pub trait Simulation: Clone + Hash + 'static {
     type Action: LinkAction;
     /// The data that the user can import from a real system, or `()`.
     type Data: OwnData;
+    /// The latest time at which an action is allowed. The limit exists because simulating further
+    /// could take minutes.
+    const LATEST: Micros = sim::time::MAX;
 
     /// The world at time 0.
     fn new(settings: &Self::Settings, seed: u64, data: &Self::Data) -> Self;
@@ -73,6 +82,11 @@ pub trait Simulation: Clone + Hash + 'static {
     fn played_until(&self) -> Option<Micros> {
         None
     }
+    /// Whether nothing will happen before the next action. By default, the picture of a resting
+    /// world does not change.
+    fn is_resting(&self) -> bool {
+        false
+    }
     /// Estimates the memory that this world does not share with an earlier checkpoint. The default
     /// counts the whole world. Override this if clones share large allocations, so that more
     /// checkpoints fit in the memory budget.
@@ -82,11 +96,12 @@ pub trait Simulation: Clone + Hash + 'static {
 }
 
 /// Applies the user's actions and lists their buttons. Implement it in the module `actions`.
-pub trait Actions: Simulation {
+pub trait Actions<S = <Self as Simulation>::Settings>: Simulation {
     /// The actions whose argument the user types.
     const TEXT_ACTIONS: &'static [TextAction] = &[];
 
-    /// Applies an action, or returns the reason why it is impossible.
+    /// Applies an action at the time `at`, up to which the world has been advanced, or returns the
+    /// reason why it is impossible.
     fn act(&mut self, at: Micros, action: &Self::Action) -> Result<(), String>;
     /// The buttons for the actions that are currently possible.
     fn action_buttons(&self) -> Vec<ActionButton<Self::Action>>;
@@ -123,15 +138,14 @@ pub trait Actions: Simulation {
     fn text_fields(&self) -> Vec<TextField> {
         Vec::new()
     }
-    /// The latest time at which an action is allowed. The limit exists because simulating further
-    /// could take minutes.
+    /// `Simulation::LATEST` for these settings.
     fn latest(_settings: &Self::Settings) -> Micros {
-        sim::time::MAX
+        Self::LATEST
     }
 }
 
 /// Draws the main picture. Implement it in the module `picture`.
-pub trait Drawing: Simulation {
+pub trait Drawing<S = <Self as Simulation>::Settings>: Simulation {
     /// Data that is cached between frames, or `()`. It must be possible to rebuild it from the
     /// world and the view.
     type ViewCache: Default;
@@ -144,13 +158,13 @@ pub trait Drawing: Simulation {
     /// The earliest time from `at` onwards at which the picture changes. The page paints less often
     /// until then.
     fn still_until(&self, at: Micros) -> Micros {
-        at
+        if self.is_resting() { sim::time::MAX } else { at }
     }
 }
 
 /// The metrics, invariant checks and charts beside the picture. Implement it in the module
 /// `readouts`.
-pub trait Readouts: Simulation {
+pub trait Readouts<S = <Self as Simulation>::Settings>: Simulation {
     /// The readouts by which a whole run is judged, the most important first. They are read at the
     /// run's end, so rank totals and extremes, not the state of one moment. List both sides of a
     /// trade-off.
@@ -180,7 +194,7 @@ pub trait Readouts: Simulation {
 /// Names and describes the objects in the picture, for tooltips, the event log and screen readers.
 /// A [`Subject`] identifies one object, which the user can select and follow. Implement this trait
 /// in the module `subjects`.
-pub trait Subjects: Simulation {
+pub trait Subjects<S = <Self as Simulation>::Settings>: Simulation {
     /// The kinds of objects, such as `server` for `server-3`.
     const KINDS: &'static [&'static str];
     /// The groups of objects that the author of a figure can rename, such as `servers` for
@@ -196,11 +210,20 @@ pub trait Subjects: Simulation {
     }
     /// The objects that the page suggests following. Return a few of each kind.
     fn followable(&self) -> Vec<Subject>;
+    /// An object's name and state, or `None` if the object does not exist. Implement either this,
+    /// or `name` and `state`.
+    fn subject_info(&self, _subject: Subject) -> Option<SubjectInfo> {
+        None
+    }
     /// An object's display name, or `None` if the object does not exist.
-    fn name(&self, subject: Subject) -> Option<String>;
+    fn name(&self, subject: Subject) -> Option<String> {
+        Some(self.subject_info(subject)?.name)
+    }
     /// A short description of an object's state. The log lists these descriptions as the object's
     /// history.
-    fn state(&self, subject: Subject) -> Option<String>;
+    fn state(&self, subject: Subject) -> Option<String> {
+        Some(self.subject_info(subject)?.state)
+    }
     /// A text alternative to the picture, for screen readers.
     fn describe(&self, at: Micros) -> String;
     /// Parses an object's identifier, such as `server-3`. A topic may use `check-2` for the cause
@@ -216,4 +239,11 @@ pub trait Subjects: Simulation {
     fn about(&self, subject: Subject) -> Option<String> {
         Some(format!("{}: {}.", self.name(subject)?, self.state(subject)?))
     }
+}
+
+/// An object in the picture, in words.
+#[derive(Clone, Debug, PartialEq)]
+pub struct SubjectInfo {
+    pub name: String,
+    pub state: String,
 }

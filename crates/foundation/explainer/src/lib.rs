@@ -68,7 +68,7 @@ pub mod view;
 pub mod words;
 
 pub use action::{ActionButton, LinkAction, TextAction};
-pub use contract::{Actions, Drawing, Explainer, Readouts, Simulation, Subjects};
+pub use contract::{Actions, Drawing, Explainer, Readouts, Simulation, SubjectInfo, Subjects};
 pub use form::Workbench;
 pub use meta::{AGREES_WITH, Meta, Related, RelatedLink, SharedInput, Source};
 pub use optional::{
