@@ -1,28 +1,16 @@
 //! The reader's actions and their buttons. An action runs on the current case (the mechanism that
 //! is shown), which appends its steps to a script. The script is then played at one step a second.
 
+use crate::World;
 use crate::cases::dialogue::MOST_MESSAGES;
 use crate::cases::{Case, Demo, Script, keys, oauth, retry};
 use crate::model::gate::Scope;
-use crate::settings::{Action, Setting, Show};
-use explainer::{ActionButton, Assignment};
+use crate::settings::{Action, Setting, Settings, Show};
+use explainer::{ActionButton, Actions, Assignment};
 use sim::{Micros, SECOND};
-use steps::{Actions, Story};
+use steps::Story;
 
 impl Demo {
-    /// Whether the picture has no room for another request.
-    fn is_full(&self) -> bool {
-        match &self.case {
-            Case::Retry(case) => case.tries >= retry::MOST_TRIES,
-            Case::Keys(case) => case.callers[keys::CHECKOUT].calls.len() >= keys::MOST_CALLS,
-            Case::Etag(case) => case.messages.len() >= MOST_MESSAGES,
-            Case::Oauth(case) => case.messages.len() >= MOST_MESSAGES,
-            _ => false,
-        }
-    }
-}
-
-impl Actions for Demo {
     fn perform(&mut self, action: &Action, story: &mut Story<Self>) -> Result<(), String> {
         // An action that comes before the case has started must follow the case's own steps.
         let must_start_case = !self.has_begun && self.settings.show != Show::Tokens;
@@ -83,23 +71,7 @@ impl Actions for Demo {
         Ok(())
     }
 
-    fn replaces(action: &Action, setting: Setting) -> bool {
-        matches!(
-            (action, setting),
-            (Action::Steal, Setting::Stolen)
-                | (Action::Revoke, Setting::Revoked)
-                | (Action::Forge, Setting::User)
-        )
-    }
-
-    fn present_values(&self) -> Vec<Assignment> {
-        let Case::Tokens(case) = &self.case else { return Vec::new() };
-        let stolen = case.stolen.as_ref().map(|(minute, _)| Setting::Stolen.to(*minute));
-        let revoked = case.revoked.map(|minute| Setting::Revoked.to(minute));
-        stolen.into_iter().chain(revoked).collect()
-    }
-
-    fn action_buttons(&self) -> Vec<ActionButton<Action>> {
+    pub(crate) fn buttons(&self) -> Vec<ActionButton<Action>> {
         if self.is_full() {
             return Vec::new();
         }
@@ -127,5 +99,42 @@ impl Actions for Demo {
             Case::Encryption(_) => send("Send the address again"),
             _ => Vec::new(),
         }
+    }
+
+    /// Whether the picture has no room for another request.
+    fn is_full(&self) -> bool {
+        match &self.case {
+            Case::Retry(case) => case.tries >= retry::MOST_TRIES,
+            Case::Keys(case) => case.callers[keys::CHECKOUT].calls.len() >= keys::MOST_CALLS,
+            Case::Etag(case) => case.messages.len() >= MOST_MESSAGES,
+            Case::Oauth(case) => case.messages.len() >= MOST_MESSAGES,
+            _ => false,
+        }
+    }
+}
+
+impl Actions<Settings> for World {
+    fn act(&mut self, _at: Micros, action: &Action) -> Result<(), String> {
+        self.apply(action, Demo::perform)
+    }
+
+    fn replaces(action: &Action, setting: Setting) -> bool {
+        matches!(
+            (action, setting),
+            (Action::Steal, Setting::Stolen)
+                | (Action::Revoke, Setting::Revoked)
+                | (Action::Forge, Setting::User)
+        )
+    }
+
+    fn present_values(&self) -> Vec<Assignment> {
+        let Case::Tokens(case) = &self.shown().case else { return Vec::new() };
+        let stolen = case.stolen.as_ref().map(|(minute, _)| Setting::Stolen.to(*minute));
+        let revoked = case.revoked.map(|minute| Setting::Revoked.to(minute));
+        stolen.into_iter().chain(revoked).collect()
+    }
+
+    fn action_buttons(&self) -> Vec<ActionButton<Action>> {
+        self.latest().buttons()
     }
 }

@@ -11,13 +11,15 @@ pub mod settings;
 mod subjects;
 
 use cases::Demo;
-use explainer::{Meta, Related, Source, Strokes};
+use explainer::{Explainer, Meta, Related, Source, Strokes};
+use settings::Settings;
 use sim::SECOND;
-use steps::{Structure, World};
 
-explainer::register!(World<Demo>, listing::LISTING);
+explainer::register!(World, listing::LISTING);
 
-impl Structure for Demo {
+pub type World = steps::World<Demo>;
+
+impl Explainer<Settings> for World {
     const META: Meta = Meta {
         slug: "apis",
         title: "APIs and tokens",
@@ -81,5 +83,5 @@ impl Structure for Demo {
         ("Connections: what TLS costs", "#/connections"),
         ("Services: gateways and discovery", "#/services"),
     ];
-    const STROKES: Option<&'static dyn Strokes<World<Self>>> = Some(&picture::Markers);
+    const STROKES: Option<&'static dyn Strokes<Self>> = Some(&picture::Markers);
 }

@@ -1,13 +1,12 @@
 //! The numbers that are shown beside each mechanism's picture, and the checks that it can violate.
 
+use crate::World;
 use crate::cases::encryption::{DISK_THIEF, NETWORK_THIEF};
 use crate::cases::{Case, Demo, forgery, keys, oauth};
 use crate::model::versions::App;
-use crate::settings::Show;
-use explainer::report::Claim;
-use explainer::{Ranked, Readout};
+use crate::settings::{Settings, Show};
+use explainer::{Check, Ranked, Readout, Readouts};
 use sim::Micros;
-use steps::{Moment, Readouts};
 
 explainer::checks! {
     pub enum Invariant {
@@ -47,8 +46,7 @@ explainer::checks! {
     }
 }
 
-impl Readouts for Demo {
-    const CHECKS: &'static [Claim] = Invariant::CLAIMS;
+impl Readouts<Settings> for World {
     const RANKING: &'static [Ranked] = &[
         Ranked::lower_is_better("late", "calls after revocation"),
         Ranked::lower_is_better("asked", "login server requests"),
@@ -72,9 +70,9 @@ impl Readouts for Demo {
         Ranked::lower_is_better("readers", "thieves who can read"),
     ];
 
-    fn readouts(moment: &Moment<Self>) -> Vec<Readout> {
+    fn readouts(&self) -> Vec<Readout> {
         let count = Readout::count;
-        match &moment.after.case {
+        match &self.shown().case {
             Case::Tokens(case) => vec![
                 count("late", case.late_calls().count(), "calls got in after revocation"),
                 count("asked", case.login_requests, "requests went to the login server"),
@@ -94,7 +92,7 @@ impl Readouts for Demo {
                 count("bytes", case.bytes(), "bytes in the responses"),
                 Readout::ms(
                     "wait",
-                    Some(case.trips.len() as Micros * moment.after.settings.trip.micros()),
+                    Some(case.trips.len() as Micros * self.shown().settings.trip.micros()),
                     "of waiting",
                 ),
             ],
@@ -145,8 +143,8 @@ impl Readouts for Demo {
         }
     }
 
-    fn checks(&self) -> &'static [Claim] {
-        match self.settings.show {
+    fn checks(&self) -> Vec<Check> {
+        self.violations.checks(match self.shown().settings.show {
             Show::Tokens => const { &[Invariant::Revocation.claim(), Invariant::Access.claim()] },
             Show::Jwt => const { &[Invariant::Genuine.claim()] },
             Show::Screen => &[],
@@ -156,7 +154,7 @@ impl Readouts for Demo {
             Show::Keys => const { &[Invariant::Privilege.claim()] },
             Show::Oauth => const { &[Invariant::Code.claim()] },
             Show::Encryption => const { &[Invariant::Private.claim()] },
-        }
+        })
     }
 }
 

@@ -1,11 +1,12 @@
 //! The objects in the picture that the reader can follow, and its description for screen readers.
 
+use crate::World;
 use crate::cases::Demo;
-use crate::settings::Show;
+use crate::settings::{Settings, Show};
 use draw::scene::Subject;
-use explainer::Readout;
 use explainer::settings::Choice;
-use steps::{Moment, Readouts, SubjectInfo, Subjects};
+use explainer::{Readout, Readouts, SubjectInfo, Subjects};
+use sim::Micros;
 
 explainer::subject_kinds! {
     pub enum SubjectKind {
@@ -36,30 +37,31 @@ impl Demo {
     }
 }
 
-impl Subjects for Demo {
+impl Subjects<Settings> for World {
     const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
-        self.named_subjects().iter().map(|(subject, _)| *subject).collect()
+        self.shown().named_subjects().iter().map(|(subject, _)| *subject).collect()
     }
 
     fn subject_info(&self, subject: Subject) -> Option<SubjectInfo> {
-        let &(_, name) = self.named_subjects().iter().find(|(known, _)| *known == subject)?;
-        Some(SubjectInfo { name: name.into(), state: self.note.trim_end_matches('.').into() })
+        let demo = self.shown();
+        let &(_, name) = demo.named_subjects().iter().find(|(known, _)| *known == subject)?;
+        Some(SubjectInfo { name: name.into(), state: demo.note.trim_end_matches('.').into() })
     }
 
-    fn describe(moment: &Moment<Self>) -> String {
+    fn describe(&self, _at: Micros) -> String {
         let in_words = |readout: Readout| {
             let amount = [&readout.text, readout.unit].join(" ");
             format!("{} {}", amount.trim(), readout.label)
         };
-        let readouts = Demo::readouts(moment).into_iter();
+        let readouts = self.readouts().into_iter();
         let numbers: Vec<_> =
             readouts.filter(|readout| readout.value.is_some()).map(in_words).collect();
         format!(
             "{}. {} So far: {}.",
-            moment.after.settings.show.label(),
-            moment.after.note,
+            self.shown().settings.show.label(),
+            self.shown().note,
             numbers.join("; ")
         )
     }

@@ -6,8 +6,8 @@ use apis::cases::Demo;
 use apis::import::NothingKept;
 use apis::picture::Markers;
 use apis::settings::{Setting, Settings};
-use explainer::{Drawn, SettingsSchema, Strokes, View};
-use steps::{Simulation, World};
+use explainer::{Drawn, SettingsSchema, Simulation, Strokes, View};
+use steps::World;
 
 #[test]
 fn each_check_has_a_run_that_breaks_it_and_a_cure() {
@@ -59,7 +59,7 @@ fn a_refused_writer_loses_nothing_by_reading_again() {
 
 #[test]
 fn the_expiry_can_be_dragged() {
-    let world = World::new(Demo::new(&Settings::new(), 0, &NothingKept));
+    let world = World::<Demo>::new(&Settings::new(), 0, &NothingKept);
     let drag = |from, x| Markers.stroke(&world, 0, &View::sized(760.0, 460.0), from, (x, 410.0));
 
     // At this size, the ring of minute 15 is at (571, 410), and minute 10 is at x = 414.

@@ -11,14 +11,16 @@ mod service;
 mod settings;
 mod subjects;
 
-use explainer::{Meta, Related, Source};
+use explainer::{Explainer, Meta, Related, Source};
 use service::Service;
+use settings::Settings;
 use sim::SECOND;
-use steps::Structure;
 
-explainer::register!(steps::World<Service>, listing::LISTING);
+explainer::register!(World, listing::LISTING);
 
-impl Structure for Service {
+pub type World = steps::World<Service>;
+
+impl Explainer<Settings> for World {
     const META: Meta = Meta {
         slug: "autocomplete",
         title: "Autocomplete",

@@ -1,9 +1,8 @@
 //! The numbers below the picture (readouts), and the invariant that each stage checks.
 
-use crate::service::{Day, Invariant, Network, Service, Stage};
-use explainer::report::Claim;
-use explainer::{Ranked, Readout};
-use steps::{Moment, Readouts};
+use crate::service::{Day, Invariant, Network, Stage};
+use crate::{Settings, World};
+use explainer::{Check, Ranked, Readout, Readouts};
 
 /// `prefix` is the text in the search box, which the response on the screen may lag behind.
 fn network_readouts(network: &Network, prefix: &str) -> Vec<Readout> {
@@ -24,8 +23,7 @@ fn network_readouts(network: &Network, prefix: &str) -> Vec<Readout> {
     ]
 }
 
-impl Readouts for Service {
-    const CHECKS: &'static [Claim] = Invariant::CLAIMS;
+impl Readouts<Settings> for World {
     const RANKING: &'static [Ranked] = &[
         Ranked::lower_is_better("memory", "memory"),
         Ranked::neutral("nodes", "trie nodes"),
@@ -40,7 +38,8 @@ impl Readouts for Service {
         Ranked::neutral("suggestions", "final suggestions"),
     ];
 
-    fn readouts(moment: &Moment<Service>) -> Vec<Readout> {
+    fn readouts(&self) -> Vec<Readout> {
+        let moment = &self.moment();
         let service = moment.after;
         let visited = moment.cost().visited as usize;
         let trie = &service.trie;
@@ -88,13 +87,13 @@ impl Readouts for Service {
         all
     }
 
-    fn checks(&self) -> &'static [Claim] {
-        match self.stage {
+    fn checks(&self) -> Vec<Check> {
+        self.violations.checks(match self.shown().stage {
             Stage::Trie => const { &[Invariant::Quick.claim()] },
             Stage::Log(_) => const { &[Invariant::Fresh.claim()] },
             Stage::Shards(_) => const { &[Invariant::Even.claim()] },
             Stage::Network(_) => const { &[Invariant::InOrder.claim()] },
             Stage::Table => &[],
-        }
+        })
     }
 }

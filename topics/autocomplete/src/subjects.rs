@@ -1,10 +1,12 @@
 //! Names and descriptions of the objects in the picture, for tooltips and screen readers.
 
 use crate::model::Contents;
-use crate::service::{Service, Stage};
+use crate::service::Stage;
+use crate::{Settings, World};
 use draw::scene::Subject;
 use explainer::words::count;
-use steps::{Moment, SubjectInfo, Subjects};
+use explainer::{SubjectInfo, Subjects};
+use sim::Micros;
 
 explainer::subject_kinds! {
     pub enum SubjectKind {
@@ -16,12 +18,12 @@ explainer::subject_kinds! {
 
 pub const SEARCH_BOX: Subject = SubjectKind::Box.subject(1);
 
-impl Subjects for Service {
+impl Subjects<Settings> for World {
     const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
         let mut all = vec![SEARCH_BOX];
-        match &self.stage {
+        match &self.shown().stage {
             Stage::Trie | Stage::Log(_) => all.push(node(crate::model::ROOT)),
             Stage::Shards(sharding) => all.extend((0..sharding.loads.len()).map(shard)),
             Stage::Network(_) | Stage::Table => {}
@@ -30,14 +32,15 @@ impl Subjects for Service {
     }
 
     fn subject_info(&self, subject: Subject) -> Option<SubjectInfo> {
+        let service = self.shown();
         if subject == SEARCH_BOX {
-            let state = format!("holds “{}”", self.text);
+            let state = format!("holds “{}”", service.text);
             return Some(SubjectInfo { name: "The search box".into(), state });
         }
 
-        let trie = &self.trie;
+        let trie = &service.trie;
         let id = subject.id;
-        let (name, state) = match (SubjectKind::of(subject), &self.stage) {
+        let (name, state) = match (SubjectKind::of(subject), &service.stage) {
             (Some(SubjectKind::Node), Stage::Trie | Stage::Log(_)) => {
                 let queries = trie.nodes().get(id as usize)?.queries.len();
                 let mut state = format!("queries with this prefix: {queries}");
@@ -74,7 +77,8 @@ impl Subjects for Service {
         Some(SubjectInfo { name, state })
     }
 
-    fn describe(moment: &Moment<Service>) -> String {
+    fn describe(&self, _at: Micros) -> String {
+        let moment = &self.moment();
         let service = moment.after;
         let stage = match &service.stage {
             Stage::Trie => {

@@ -2,17 +2,18 @@
 
 use crate::database::Database;
 use crate::model::{Key, PageId};
-use crate::settings::Action;
+use crate::settings::{Action, Settings};
 use crate::store::{Store, written};
-use crate::subjects;
-use explainer::{ActionButton, TextAction};
-use steps::{Actions, Story};
+use crate::{World, subjects};
+use explainer::{ActionButton, Actions, TextAction};
+use sim::Micros;
+use steps::Story;
 use storage::workload::Operation;
 
 /// A tree with more leaves has no buttons for single keys.
 const MOST_LEAVES_WITH_BUTTONS: usize = 40;
 
-impl Actions for Database {
+impl Actions<Settings> for World {
     const TEXT_ACTIONS: &'static [TextAction] = &[
         TextAction {
             label: "Find a key",
@@ -34,40 +35,46 @@ impl Actions for Database {
         },
     ];
 
-    fn perform(&mut self, action: &Action, story: &mut Story<Database>) -> Result<(), String> {
-        let store = match self {
-            Database::Tree(store) => store,
-            Database::Indexes(shop) => return shop.perform(action, story),
-        };
-        let operation = match *action {
-            Action::Find(key) => Operation::Get(key.into()),
-            Action::Insert(key) => Operation::Put(key.into()),
-            Action::Delete(key) => Operation::Delete(key.into()),
-            Action::Range(from, to) if from > to => {
-                return Err(format!(
-                    "a range begins with its smaller key; write range({to},{from})"
-                ));
-            }
-            Action::Range(from, to) => {
-                store.animate_range(from.into(), to.into(), story);
-                return Ok(());
-            }
-            _ => {
-                return Err("this action needs the table; set “Picture” to “A table and its \
-                            indexes”"
-                    .into());
-            }
-        };
-        store.animate_operation(operation, operation, story);
-        Ok(())
+    fn act(&mut self, _at: Micros, action: &Action) -> Result<(), String> {
+        self.apply(action, perform)
     }
 
     fn action_buttons(&self) -> Vec<ActionButton<Action>> {
-        match self {
+        match self.latest() {
             Database::Tree(store) => store.action_buttons(),
             Database::Indexes(shop) => shop.action_buttons(),
         }
     }
+}
+
+fn perform(
+    database: &mut Database,
+    action: &Action,
+    story: &mut Story<Database>,
+) -> Result<(), String> {
+    let store = match database {
+        Database::Tree(store) => store,
+        Database::Indexes(shop) => return shop.perform(action, story),
+    };
+    let operation = match *action {
+        Action::Find(key) => Operation::Get(key.into()),
+        Action::Insert(key) => Operation::Put(key.into()),
+        Action::Delete(key) => Operation::Delete(key.into()),
+        Action::Range(from, to) if from > to => {
+            return Err(format!("a range begins with its smaller key; write range({to},{from})"));
+        }
+        Action::Range(from, to) => {
+            store.animate_range(from.into(), to.into(), story);
+            return Ok(());
+        }
+        _ => {
+            return Err("this action needs the table; set “Picture” to “A table and its \
+                        indexes”"
+                .into());
+        }
+    };
+    store.animate_operation(operation, operation, story);
+    Ok(())
 }
 
 impl Store {

@@ -5,7 +5,7 @@ use crate::settings::{Action, Settings, Show};
 use crate::shop::Shop;
 use crate::store::Store;
 use sim::Micros;
-use steps::{Simulation, Story};
+use steps::{Story, Structure};
 use storage::workload::OwnOperations;
 
 #[derive(Clone, Hash)]
@@ -14,7 +14,7 @@ pub enum Database {
     Indexes(Box<Shop>),
 }
 
-impl Simulation for Database {
+impl Structure for Database {
     type Settings = Settings;
     type Operation = Action;
     type Detail = ();

@@ -12,13 +12,15 @@ pub mod store;
 mod subjects;
 
 use database::Database;
-use explainer::{Meta, Related, Source};
+use explainer::{Explainer, Meta, Related, Source};
+use settings::Settings;
 use sim::SECOND;
-use steps::Structure;
 
-explainer::register!(steps::World<Database>, listing::LISTING);
+explainer::register!(World, listing::LISTING);
 
-impl Structure for Database {
+pub type World = steps::World<Database>;
+
+impl Explainer<Settings> for World {
     const META: Meta = Meta {
         slug: "b-tree",
         title: "B-trees and indexes",

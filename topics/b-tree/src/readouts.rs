@@ -2,9 +2,8 @@
 
 use crate::database::Database;
 use crate::store::{Rival, Store};
-use explainer::report::Claim;
-use explainer::{Ranked, Readout};
-use steps::{Moment, Readouts};
+use crate::{Settings, World};
+use explainer::{Check, Ranked, Readout, Readouts};
 
 /// The number of keys for which a tree is computed, but not built.
 pub const HUGE: u64 = 100_000_000;
@@ -90,8 +89,7 @@ impl Store {
     }
 }
 
-impl Readouts for Database {
-    const CHECKS: &'static [Claim] = Invariant::CLAIMS;
+impl Readouts<Settings> for World {
     const RANKING: &'static [Ranked] = &[
         Ranked::lower_is_better("depth", "final tree levels"),
         Ranked::lower_is_better("disk-reads", "total disk reads"),
@@ -106,21 +104,21 @@ impl Readouts for Database {
         Ranked::lower_is_better("repeated", "repeated rows"),
     ];
 
-    fn readouts(moment: &Moment<Database>) -> Vec<Readout> {
-        match moment.after {
+    fn readouts(&self) -> Vec<Readout> {
+        match self.shown() {
             Database::Tree(store) => store.readouts(),
             Database::Indexes(shop) => shop.readouts(),
         }
     }
 
-    fn checks(&self) -> &'static [Claim] {
-        match self {
+    fn checks(&self) -> Vec<Check> {
+        self.violations.checks(match self.shown() {
             Database::Tree(_) => {
                 const { &[Invariant::HalfFull.claim(), Invariant::InMemory.claim()] }
             }
             Database::Indexes(_) => {
                 const { &[Invariant::NoWorse.claim(), Invariant::NoRepeats.claim()] }
             }
-        }
+        })
     }
 }

@@ -1,13 +1,15 @@
 //! The things that the reader can follow, and the tree in words.
 
+use crate::World;
 use crate::database::Database;
 use crate::model::PageId;
-use crate::settings::Beside;
+use crate::settings::{Beside, Settings};
 use crate::shop::Shop;
 use crate::store::{Rival, Store};
 use draw::scene::Subject;
 use explainer::words::{count, number};
-use steps::{Moment, SubjectInfo, Subjects};
+use explainer::{SubjectInfo, Subjects};
+use sim::Micros;
 
 explainer::subject_kinds! {
     pub enum SubjectKind {
@@ -27,11 +29,11 @@ pub const LEAVES: Subject = SubjectKind::Leaves.subject(1);
 pub const RIVAL: Subject = SubjectKind::Beside.subject(1);
 pub const TABLE: Subject = SubjectKind::Table.subject(1);
 
-impl Subjects for Database {
+impl Subjects<Settings> for World {
     const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
-        match self {
+        match self.shown() {
             Database::Tree(store) => {
                 let leaves = if store.has_buttons_for_keys() {
                     store.main.tree.leaves()
@@ -49,14 +51,14 @@ impl Subjects for Database {
     }
 
     fn subject_info(&self, subject: Subject) -> Option<SubjectInfo> {
-        match self {
+        match self.shown() {
             Database::Tree(store) => of_tree(store, subject),
             Database::Indexes(shop) => of_shop(shop, subject),
         }
     }
 
-    fn describe(moment: &Moment<Database>) -> String {
-        match moment.after {
+    fn describe(&self, _at: Micros) -> String {
+        match self.shown() {
             Database::Tree(store) => store.describe(),
             Database::Indexes(shop) => shop.describe(),
         }

@@ -4,15 +4,15 @@ use super::runs;
 use b_tree::database::Database;
 use b_tree::settings::{Beside, Settings};
 use b_tree::store::{Rival, Store};
-use explainer::{Percent, SettingsSchema};
-use steps::{Simulation, World};
+use explainer::{Percent, SettingsSchema, Simulation};
+use steps::World;
 
 #[test]
 fn both_trees_hold_the_same_keys_after_one_workload() {
     let settings =
         Settings { keys: 3_000, operations: 3_000, beside: Beside::Lsm, ..Settings::new() };
     let settings = Settings { reads: Percent(20), deletes: Percent(30), ..settings };
-    let mut world = World::new(Database::new(&settings, 1, &Default::default()));
+    let mut world = World::<Database>::new(&settings, 1, &Default::default());
     world.advance(world.settled());
     let Some(Store { main, rival: Some(Rival::Lsm(other)), .. }) = world.shown().store() else {
         panic!("no rival")

@@ -3,17 +3,18 @@
 
 use crate::import::next_move;
 use crate::model::{Field, Operation, Post, WORDS};
-use crate::settings::Action;
+use crate::settings::{Action, Settings};
 use crate::stores::Stores;
-use crate::subjects;
+use crate::{World, subjects};
 use explainer::words::no_such;
-use explainer::{ActionButton, TextAction};
+use explainer::{ActionButton, Actions, TextAction};
+use sim::Micros;
 use sim::random::stream;
-use steps::{Actions, Story};
+use steps::Story;
 
 const MOST_POSTS: u32 = 120;
 
-impl Actions for Stores {
+impl Actions<Settings> for World {
     const TEXT_ACTIONS: &'static [TextAction] = &[
         TextAction {
             label: "Show a post",
@@ -35,53 +36,8 @@ impl Actions for Stores {
         },
     ];
 
-    fn perform(&mut self, action: &Action, story: &mut Story<Stores>) -> Result<(), String> {
-        let posts = self.site.posts.len() as u32;
-        // Users count posts from 1, and the model from 0.
-        let post = |number: u32| {
-            number
-                .checked_sub(1)
-                .filter(|id| *id < posts)
-                .ok_or_else(|| no_such("post", number, posts as usize))
-        };
-        let operation = match action {
-            Action::Post(number) => Operation::Post(post(*number)?),
-            Action::Like(number) => Operation::Like(post(*number)?),
-            Action::Profile(name) => Operation::Profile(self.user(name)?),
-            Action::Friends(name) => Operation::Friends(self.user(name)?),
-            Action::Move(name) => next_move(&self.site, self.user(name)?),
-            Action::Total => Operation::Total,
-            Action::Word(word) => {
-                let index =
-                    WORDS.iter().position(|listed| listed.eq_ignore_ascii_case(word.trim()));
-                let index = index.ok_or_else(|| {
-                    format!("the posts use only these words: {}", WORDS.join(", "))
-                })?;
-                Operation::Word(index as u32)
-            }
-            Action::Publish(_) if posts >= MOST_POSTS => {
-                return Err(format!(
-                    "the site is full with {MOST_POSTS} posts; start again to write more"
-                ));
-            }
-            Action::Publish(name) => {
-                let mut random = stream(self.seed.wrapping_add(posts.into()), "new post");
-                Operation::Publish { id: posts, post: Post::random(self.user(name)?, &mut random) }
-            }
-            Action::Tour => {
-                self.play_tour(story);
-                return Ok(());
-            }
-            Action::Mix => return self.play_mix(story),
-            Action::Choose => return self.play_choice(self.needs, story),
-            Action::Need(question, answer) => {
-                let mut needs = self.needs;
-                needs.set(question, answer)?;
-                return self.play_choice(needs, story);
-            }
-        };
-        self.play_operation(operation, story);
-        Ok(())
+    fn act(&mut self, _at: Micros, action: &Action) -> Result<(), String> {
+        self.apply(action, perform)
     }
 
     fn action_buttons(&self) -> Vec<ActionButton<Action>> {
@@ -104,7 +60,7 @@ impl Actions for Stores {
         ];
 
         // Each user and each post has buttons of its own.
-        for value in subjects::users_and_posts(self) {
+        for value in subjects::users_and_posts(self.latest()) {
             let actions = match value.field {
                 Field::Post => vec![
                     ("Show this post", Action::Post(value.number + 1)),
@@ -124,4 +80,51 @@ impl Actions for Stores {
         }
         buttons
     }
+}
+
+fn perform(stores: &mut Stores, action: &Action, story: &mut Story<Stores>) -> Result<(), String> {
+    let posts = stores.site.posts.len() as u32;
+    // Users count posts from 1, and the model from 0.
+    let post = |number: u32| {
+        number
+            .checked_sub(1)
+            .filter(|id| *id < posts)
+            .ok_or_else(|| no_such("post", number, posts as usize))
+    };
+    let operation = match action {
+        Action::Post(number) => Operation::Post(post(*number)?),
+        Action::Like(number) => Operation::Like(post(*number)?),
+        Action::Profile(name) => Operation::Profile(stores.user(name)?),
+        Action::Friends(name) => Operation::Friends(stores.user(name)?),
+        Action::Move(name) => next_move(&stores.site, stores.user(name)?),
+        Action::Total => Operation::Total,
+        Action::Word(word) => {
+            let index = WORDS.iter().position(|listed| listed.eq_ignore_ascii_case(word.trim()));
+            let index = index
+                .ok_or_else(|| format!("the posts use only these words: {}", WORDS.join(", ")))?;
+            Operation::Word(index as u32)
+        }
+        Action::Publish(_) if posts >= MOST_POSTS => {
+            return Err(format!(
+                "the site is full with {MOST_POSTS} posts; start again to write more"
+            ));
+        }
+        Action::Publish(name) => {
+            let mut random = stream(stores.seed.wrapping_add(posts.into()), "new post");
+            Operation::Publish { id: posts, post: Post::random(stores.user(name)?, &mut random) }
+        }
+        Action::Tour => {
+            stores.play_tour(story);
+            return Ok(());
+        }
+        Action::Mix => return stores.play_mix(story),
+        Action::Choose => return stores.play_choice(stores.needs, story),
+        Action::Need(question, answer) => {
+            let mut needs = stores.needs;
+            needs.set(question, answer)?;
+            return stores.play_choice(needs, story);
+        }
+    };
+    stores.play_operation(operation, story);
+    Ok(())
 }

@@ -18,14 +18,16 @@ mod stores;
 mod subjects;
 mod words;
 
-use explainer::{Meta, Related, Source, Workbench};
+use explainer::{Explainer, Meta, Related, Source, Workbench};
+use settings::Settings;
 use sim::SECOND;
-use steps::Structure;
 use stores::Stores;
 
-explainer::register!(steps::World<Stores>, listing::LISTING);
+explainer::register!(World, listing::LISTING);
 
-impl Structure for Stores {
+pub type World = steps::World<Stores>;
+
+impl Explainer<Settings> for World {
     const META: Meta = Meta {
         slug: "databases",
         title: "Choosing a database",
@@ -122,7 +124,7 @@ impl Structure for Stores {
         ("Inside Redis", "#/redis"),
         ("Graph queries", "#/news-feed?lesson=graph.1"),
     ];
-    const WORKBENCH: Option<&'static dyn Workbench<steps::World<Stores>>> = Some(&form::MixForm);
+    const WORKBENCH: Option<&'static dyn Workbench<Self>> = Some(&form::MixForm);
 }
 
 #[cfg(test)]

@@ -4,12 +4,10 @@
 use crate::choice::Question;
 use crate::model::Layout;
 use crate::stores::Stores;
-use crate::subjects;
-use explainer::report::Claim;
+use crate::{Settings, World, subjects};
 use explainer::settings::Choice;
 use explainer::words::number;
-use explainer::{KeyResult, Ranked, Readout};
-use steps::{Moment, Readouts};
+use explainer::{Check, KeyResult, Ranked, Readout, Readouts};
 
 explainer::checks! {
     pub enum Invariant {
@@ -29,8 +27,7 @@ macro_rules! readout_keys {
     };
 }
 
-impl Readouts for Stores {
-    const CHECKS: &'static [Claim] = Invariant::CLAIMS;
+impl Readouts<Settings> for World {
     const RANKING: &'static [Ranked] = &[
         Ranked::neutral("choice", "chosen store"),
         Ranked::neutral("tables-cost", "last cost: tables"),
@@ -44,7 +41,8 @@ impl Readouts for Stores {
         Ranked::lower_is_better("wrong", "wrong answers"),
     ];
 
-    fn readouts(moment: &Moment<Stores>) -> Vec<Readout> {
+    fn readouts(&self) -> Vec<Readout> {
+        let moment = &self.moment();
         let stores = moment.after;
         let progress = moment.progress;
         const KEYS: [[&str; 4]; 7] =
@@ -83,10 +81,14 @@ impl Readouts for Stores {
         readouts
     }
 
-    fn key_results(moment: &Moment<Stores>) -> Vec<KeyResult> {
-        let mut listed = Self::readouts(moment);
+    fn key_results(&self) -> Vec<KeyResult> {
+        let mut listed = self.readouts();
         listed.retain(|readout| !readout.label.is_empty());
         explainer::summary::ranked(Self::RANKING, &listed)
+    }
+
+    fn checks(&self) -> Vec<Check> {
+        self.violations.checks(Invariant::CLAIMS)
     }
 }
 

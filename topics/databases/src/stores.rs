@@ -19,7 +19,7 @@ use sim::random::stream;
 use sim::{MS, Micros};
 use std::collections::BTreeMap;
 use std::rc::Rc;
-use steps::{Simulation, Step, Story};
+use steps::{Step, Story, Structure};
 
 /// The durations of the animation's steps.
 const RUNNING: Micros = 2_500 * MS;
@@ -84,7 +84,7 @@ impl Usage {
     }
 }
 
-impl Simulation for Stores {
+impl Structure for Stores {
     type Settings = Settings;
     type Operation = Action;
     type Detail = ();

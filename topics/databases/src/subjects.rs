@@ -4,11 +4,12 @@
 use crate::choice::Round;
 use crate::model::{Field, Layout, Value};
 use crate::stores::Stores;
-use crate::words;
+use crate::{Settings, World, words};
 use draw::scene::Subject;
 use explainer::settings::Choice;
 use explainer::words::count;
-use steps::{Moment, SubjectInfo, Subjects};
+use explainer::{SubjectInfo, Subjects};
+use sim::Micros;
 
 explainer::subject_kinds! {
     pub enum SubjectKind {
@@ -18,31 +19,33 @@ explainer::subject_kinds! {
     }
 }
 
-impl Subjects for Stores {
+impl Subjects<Settings> for World {
     const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
         const USERS_AND_POSTS: usize = 18;
-        let named = users_and_posts(self).take(USERS_AND_POSTS).filter_map(named_by);
-        self.settings.shown().into_iter().map(layout).chain(named).collect()
+        let stores = self.shown();
+        let named = users_and_posts(stores).take(USERS_AND_POSTS).filter_map(named_by);
+        stores.settings.shown().into_iter().map(layout).chain(named).collect()
     }
 
     fn subject_info(&self, subject: Subject) -> Option<SubjectInfo> {
+        let stores = self.shown();
         let index = subject.id.checked_sub(1)?;
         let (name, state) = match SubjectKind::of(subject) {
             Some(SubjectKind::Layout) => {
-                let store = self.stores.get(index as usize)?;
+                let store = stores.stores.get(index as usize)?;
                 (
                     store.layout.label().into(),
                     format!("stores {}", count(store.cell_count(), "cell")),
                 )
             }
             Some(SubjectKind::User) => {
-                let city = Field::City.of(self.site.city_of(index)?).label();
+                let city = Field::City.of(stores.site.city_of(index)?).label();
                 (format!("User {}", words::user(index)), format!("lives in {city}"))
             }
             Some(SubjectKind::Post) => {
-                let post = self.site.posts.get(index as usize)?;
+                let post = stores.site.posts.get(index as usize)?;
                 let text = Value::text(post.words).label();
                 let likes = count(post.likes as usize, "like");
                 (
@@ -55,7 +58,8 @@ impl Subjects for Stores {
         Some(SubjectInfo { name, state })
     }
 
-    fn describe(moment: &Moment<Stores>) -> String {
+    fn describe(&self, _at: Micros) -> String {
+        let moment = &self.moment();
         if let Some((round, comparison)) = moment.after.round.zip(moment.after.comparison()) {
             let (heading, _) = comparison.caption(round);
             return format!("{heading}. {}", comparison.exits_in_words(Round::Start..=round));

@@ -1,22 +1,87 @@
 //! The reader's actions and their buttons.
 
+use crate::World;
 use crate::model::service::CHUNKS;
 use crate::run::accounts::Accounts;
 use crate::run::devices::{Devices, LAPTOP, NAMES, PHONE, index_of};
 use crate::run::text::{Editor, MOST_BYTES};
 use crate::run::{Recorder, Run, State};
-use crate::settings::Action;
+use crate::settings::{Action, Settings};
 use crate::subjects::{SERVER, device};
 use draw::scene::Subject;
-use explainer::{ActionButton, TextField};
+use explainer::{ActionButton, Actions, TextField};
 use sim::{MS, Micros};
 use std::ops::Range;
-use steps::{Actions, Story};
+use steps::Story;
 
 const KEYSTROKE: Micros = 100 * MS;
 
-impl Actions for Run {
-    fn perform(&mut self, action: &Action, story: &mut Story<Run>) -> Result<(), String> {
+impl Actions<Settings> for World {
+    fn act(&mut self, _at: Micros, action: &Action) -> Result<(), String> {
+        self.apply(action, Run::perform)
+    }
+
+    fn action_buttons(&self) -> Vec<ActionButton<Action>> {
+        let run = self.latest();
+        let mut buttons = match &run.state {
+            State::Text(_) => vec![
+                ActionButton::new("Insert a byte in front", Action::Insert("X".into(), 0), 'a'),
+                ActionButton::new("Replace a byte", Action::Replace("9".into(), 28), 'c'),
+                ActionButton::new("Compare slowly", Action::Sync, 'w'),
+                ActionButton::new("Back to the old text", Action::Reset, 'n'),
+            ],
+            State::Devices(devices) => vec![
+                ActionButton::new("Edit on the laptop", Action::Change(1, 1), 'a'),
+                ActionButton::new("Edit on the phone", Action::Change(2, 4), 'e'),
+                switch(devices, PHONE),
+                switch(devices, LAPTOP),
+                ActionButton::new("Break an upload", Action::Interrupt(3), 'c'),
+                ActionButton::new("Restore version 1", Action::Restore(1), 'v'),
+            ],
+            State::Large(_) => {
+                vec![ActionButton::new("Run the methods in turn", Action::Sync, 'w')]
+            }
+            State::Accounts(_) => {
+                vec![
+                    ActionButton::new("Save the same file", Action::Duplicate, 'd'),
+                    ActionButton::new("Guess the code", Action::Guess, 'g'),
+                ]
+            }
+        };
+        match &run.state {
+            State::Text(editor) => {
+                buttons.extend(insertions(editor).into_iter().map(|(_, button)| button))
+            }
+            State::Devices(devices) => {
+                buttons.extend(
+                    [LAPTOP, PHONE]
+                        .into_iter()
+                        .flat_map(|index| (0..CHUNKS).map(move |slot| change(index, slot))),
+                );
+                // While an upload that will break is playing, the laptop is still shown as online.
+                buttons.push(about(device(LAPTOP), "Disconnect the laptop", Action::Offline(1)));
+                buttons.extend(
+                    devices.latest_rows().iter().filter_map(|row| row.version).map(restore),
+                );
+            }
+            State::Large(_) | State::Accounts(_) => {}
+        }
+        buttons
+    }
+
+    fn text_fields(&self) -> Vec<TextField> {
+        let State::Text(editor) = &self.latest().state else { return Vec::new() };
+        vec![TextField {
+            label: "Edit the new version".into(),
+            text: editor.new.to_string(),
+            act: "edit",
+            number: 1,
+        }]
+    }
+}
+
+impl Run {
+    fn perform(&mut self, action: &Action, story: &mut Story<Self>) -> Result<(), String> {
         let state = self.state.clone();
         let settings = &self.settings.clone();
         let recorder = &mut Recorder { run: self, story };
@@ -64,63 +129,6 @@ impl Actions for Run {
             }
         }
         Ok(())
-    }
-
-    fn action_buttons(&self) -> Vec<ActionButton<Action>> {
-        let mut buttons = match &self.state {
-            State::Text(_) => vec![
-                ActionButton::new("Insert a byte in front", Action::Insert("X".into(), 0), 'a'),
-                ActionButton::new("Replace a byte", Action::Replace("9".into(), 28), 'c'),
-                ActionButton::new("Compare slowly", Action::Sync, 'w'),
-                ActionButton::new("Back to the old text", Action::Reset, 'n'),
-            ],
-            State::Devices(devices) => vec![
-                ActionButton::new("Edit on the laptop", Action::Change(1, 1), 'a'),
-                ActionButton::new("Edit on the phone", Action::Change(2, 4), 'e'),
-                switch(devices, PHONE),
-                switch(devices, LAPTOP),
-                ActionButton::new("Break an upload", Action::Interrupt(3), 'c'),
-                ActionButton::new("Restore version 1", Action::Restore(1), 'v'),
-            ],
-            State::Large(_) => {
-                vec![ActionButton::new("Run the methods in turn", Action::Sync, 'w')]
-            }
-            State::Accounts(_) => {
-                vec![
-                    ActionButton::new("Save the same file", Action::Duplicate, 'd'),
-                    ActionButton::new("Guess the code", Action::Guess, 'g'),
-                ]
-            }
-        };
-        match &self.state {
-            State::Text(editor) => {
-                buttons.extend(insertions(editor).into_iter().map(|(_, button)| button))
-            }
-            State::Devices(devices) => {
-                buttons.extend(
-                    [LAPTOP, PHONE]
-                        .into_iter()
-                        .flat_map(|index| (0..CHUNKS).map(move |slot| change(index, slot))),
-                );
-                // While an upload that will break is playing, the laptop is still shown as online.
-                buttons.push(about(device(LAPTOP), "Disconnect the laptop", Action::Offline(1)));
-                buttons.extend(
-                    devices.latest_rows().iter().filter_map(|row| row.version).map(restore),
-                );
-            }
-            State::Large(_) | State::Accounts(_) => {}
-        }
-        buttons
-    }
-
-    fn text_fields(&self) -> Vec<TextField> {
-        let State::Text(editor) = &self.state else { return Vec::new() };
-        vec![TextField {
-            label: "Edit the new version".into(),
-            text: editor.new.to_string(),
-            act: "edit",
-            number: 1,
-        }]
     }
 }
 

@@ -10,16 +10,18 @@ pub mod run;
 pub mod settings;
 mod subjects;
 
-use explainer::{Diagram, Meta, Related, RelatedLink, Source, Strokes};
+use explainer::{Diagram, Explainer, Meta, Related, RelatedLink, Source, Strokes};
 use run::Run;
+use settings::Settings;
 use sim::SECOND;
-use steps::{Structure, World};
 
-explainer::register!(World<Run>, listing::LISTING);
+explainer::register!(World, listing::LISTING);
+
+pub type World = steps::World<Run>;
 
 const CRDT_LINK: &str = "#/crdt?lesson=text.1";
 
-impl Structure for Run {
+impl Explainer<Settings> for World {
     const META: Meta = Meta {
         slug: "file-sync",
         title: "File sync",
@@ -85,12 +87,12 @@ impl Structure for Run {
         ("CRDTs: merging two edits without a conflict", CRDT_LINK),
         ("Clocks: which edit came first", "#/clocks"),
     ];
-    const DIAGRAM: Option<&'static dyn Diagram<World<Run>>> =
-        Some(&blueprint::PlanPicture(|world: &World<Run>, _| picture::plan::plan(world.shown())));
-    const STROKES: Option<&'static dyn Strokes<World<Run>>> = Some(&picture::hashes::DraggedLine);
+    const DIAGRAM: Option<&'static dyn Diagram<Self>> =
+        Some(&blueprint::PlanPicture(|world: &World, _| picture::plan::plan(world.shown())));
+    const STROKES: Option<&'static dyn Strokes<Self>> = Some(&picture::hashes::DraggedLine);
 
     fn related(&self) -> Vec<RelatedLink> {
-        let mut links = picture::plan::plan(self).links();
+        let mut links = picture::plan::plan(self.shown()).links();
         links.extend(RelatedLink::links(Self::RELATED));
         links
     }

@@ -1,14 +1,13 @@
 //! The readouts and checks.
 
+use crate::World;
 use crate::picture::plan::ESTIMATE;
+use crate::run::State;
 use crate::run::devices::{Devices, PHONE};
 use crate::run::large::Large;
-use crate::run::{Run, State};
-use crate::settings::Stage;
-use explainer::report::Claim;
+use crate::settings::{Settings, Stage};
 use explainer::words::{bytes, count};
-use explainer::{Ranked, Readout};
-use steps::{Moment, Readouts};
+use explainer::{Check, Ranked, Readout, Readouts};
 
 explainer::checks! {
     pub enum Invariant {
@@ -26,8 +25,7 @@ explainer::checks! {
     }
 }
 
-impl Readouts for Run {
-    const CHECKS: &'static [Claim] = Invariant::CLAIMS;
+impl Readouts<Settings> for World {
     const RANKING: &'static [Ranked] = &[
         Ranked::lower_is_better("sent", "bytes in last upload"),
         Ranked::neutral("uploaded", "chunks uploaded"),
@@ -45,8 +43,8 @@ impl Readouts for Run {
         Ranked::neutral("smallest-plain", "least chunk, by chance"),
     ];
 
-    fn readouts(moment: &Moment<Run>) -> Vec<Readout> {
-        match &moment.after.state {
+    fn readouts(&self) -> Vec<Readout> {
+        match &self.shown().state {
             State::Text(editor) => {
                 let so_far = |amount| if editor.has_uploaded() { amount } else { 0 };
                 vec![
@@ -68,7 +66,7 @@ impl Readouts for Run {
                 ]
             }
             State::Devices(devices) => of_devices(devices),
-            State::Large(large) => of_large(large, moment.after.settings.stage),
+            State::Large(large) => of_large(large, self.shown().settings.stage),
             State::Accounts(accounts) => vec![
                 Readout::count("stored", accounts.stored(), "chunks are stored"),
                 Readout::count(
@@ -80,12 +78,12 @@ impl Readouts for Run {
         }
     }
 
-    fn checks(&self) -> &'static [Claim] {
-        match self.state {
+    fn checks(&self) -> Vec<Check> {
+        self.violations.checks(match self.shown().state {
             State::Devices(_) => const { &[Invariant::Kept.claim(), Invariant::Complete.claim()] },
             State::Accounts(_) => const { &[Invariant::Private.claim()] },
             State::Text(_) | State::Large(_) => &[],
-        }
+        })
     }
 }
 

@@ -3,9 +3,11 @@
 use crate::run::devices::NAMES;
 use crate::run::text::OLD;
 use crate::run::{Run, State};
+use crate::{Settings, World};
 use draw::scene::Subject;
 use explainer::words::{capitalised, count};
-use steps::{Moment, SubjectInfo, Subjects};
+use explainer::{SubjectInfo, Subjects};
+use sim::Micros;
 
 explainer::subject_kinds! {
     pub enum SubjectKind {
@@ -70,20 +72,22 @@ impl Run {
     }
 }
 
-impl Subjects for Run {
+impl Subjects<Settings> for World {
     const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
-        self.subject_infos().into_iter().map(|(subject, _)| subject).collect()
+        self.shown().subject_infos().into_iter().map(|(subject, _)| subject).collect()
     }
 
     fn subject_info(&self, subject: Subject) -> Option<SubjectInfo> {
-        self.subject_infos()
+        self.shown()
+            .subject_infos()
             .into_iter()
             .find_map(|(known, info)| (known == subject).then_some(info))
     }
 
-    fn describe(moment: &Moment<Run>) -> String {
+    fn describe(&self, _at: Micros) -> String {
+        let moment = &self.moment();
         let sentences: String = moment
             .after
             .subject_infos()

@@ -1,13 +1,13 @@
 //! The reader's own files, read as the page reads them.
 
 use draw::theme::Theme;
-use explainer::{Imported, OwnData, SettingsSchema, View};
+use explainer::{Drawing, Imported, OwnData, SettingsSchema, Simulation, View};
 use file_sync::import::Versions;
 use file_sync::run::Run;
 use file_sync::settings::{Settings, Stage};
 use parsers::paste::{HEAD, Paste};
 use sim::random::stream;
-use steps::{Drawing, Simulation, World};
+use steps::World;
 
 fn read(file: &[u8], piece_bytes: usize) -> Result<Imported, String> {
     let mut paste = Paste::of(&Versions::IMPORTS[0]);
@@ -75,8 +75,8 @@ fn the_picture_asks_for_the_new_version_and_then_compares() {
         versions.adopt(
             read(Versions::IMPORTS[0].hint.repeat(40).as_bytes(), HEAD).unwrap().data.unwrap(),
         );
-        let world = World::new(Run::new(&settings, 1, &versions));
-        let scene = Run::scene(&world.moment(), &View::sized(360.0, 380.0), &mut ());
+        let world = World::<Run>::new(&settings, 1, &versions);
+        let scene = world.scene(0, &View::sized(360.0, 380.0), &mut ());
         let picture = draw::svg::svg(&scene, Theme::Light, "");
         assert!(picture.contains(words), "{words}");
     }

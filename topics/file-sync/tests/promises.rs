@@ -1,7 +1,7 @@
 //! What the model promises, where no real system was recorded.
 
 use super::runs;
-use explainer::{Drawn, SettingsSchema, Strokes, View};
+use explainer::{Drawn, SettingsSchema, Simulation, Strokes, View};
 use file_sync::import::Versions;
 use file_sync::model::cuts::Cutter;
 use file_sync::model::delta::{Delta, Source};
@@ -14,7 +14,7 @@ use file_sync::run::devices::WORDS;
 use file_sync::settings::Setting;
 use sim::random::stream;
 use std::collections::BTreeSet;
-use steps::{Simulation, World};
+use steps::World;
 
 #[test]
 fn the_server_can_build_the_new_version_from_every_delta() {
@@ -104,7 +104,7 @@ fn no_fixed_size_of_the_lesson_survives_a_byte_in_front() {
 
 #[test]
 fn the_cut_line_can_be_dragged() {
-    let world = World::new(Run::new(&SettingsSchema::new(), 1, &Versions::default()));
+    let world = World::<Run>::new(&SettingsSchema::new(), 1, &Versions::default());
     let view = View::sized(800.0, 560.0);
     let held = (0..560)
         .map(|y| (300.0, y as f32))

@@ -1,13 +1,15 @@
 //! The reader's actions on the LSM tree, and their buttons. Each action changes the tree and adds
 //! the steps of its animation to a `Story`.
 
-use crate::settings::Action;
+use crate::World;
+use crate::settings::{Action, Settings};
 use crate::store::{Detail, Pace, Replica, Store, shown_at};
 use crate::subjects::{self, LOG, MEMTABLE, MOST_TOUCHABLE_KEYS, REPLICA};
 use explainer::words::{count, within};
-use explainer::{ActionButton, TextAction, Tone};
+use explainer::{ActionButton, Actions, TextAction, Tone};
+use sim::Micros;
 use std::rc::Rc;
-use steps::{Actions, Step, Story, Touch};
+use steps::{Step, Story, Touch};
 use storage::lsm::Entry;
 use storage::lsm::strategy::Plan;
 use storage::workload::permuted_index;
@@ -18,7 +20,7 @@ const MOST_TABLES: usize = 600;
 const MOST_CONSUMED_MEMTABLES: u32 = 8;
 const MOST_DAYS: u32 = 365;
 
-impl Actions for Store {
+impl Actions<Settings> for World {
     const TEXT_ACTIONS: &'static [TextAction] = &[
         TextAction {
             label: "Key to get",
@@ -40,7 +42,52 @@ impl Actions for Store {
         },
     ];
 
-    fn perform(&mut self, action: &Action, story: &mut Story<Store>) -> Result<(), String> {
+    fn act(&mut self, _at: Micros, action: &Action) -> Result<(), String> {
+        self.apply(action, Store::perform)
+    }
+
+    fn action_buttons(&self) -> Vec<ActionButton<Action>> {
+        let store = self.latest();
+        let lsm = &store.lsm;
+        let key = example_key(store);
+        let has_room = store.need_room(1).is_ok();
+        let is_missing_a_delete = store.replica.is_some_and(|replica| !replica.is_repaired);
+        let can_miss = has_room
+            && !is_missing_a_delete
+            && store.latest_writes.value(key.into(), lsm).is_some();
+        let tables_in_compaction = lsm.compaction().map_or(0, |running| running.inputs.len());
+        let can_compact = lsm.tables().len() > tables_in_compaction;
+
+        // Whether the action is possible, and the button's label, action and shortcut.
+        let candidates = [
+            (true, "Get a key", Action::Get(key), 'g'),
+            (has_room, "Delete a key", Action::Delete(key), 'd'),
+            (true, "Cut the power", Action::Crash, 'c'),
+            (has_room && !lsm.memtable().is_empty(), "Flush", Action::Flush, 'u'),
+            (can_compact, "Compact all", Action::CompactAll, 'a'),
+            (true, "Read the first key", Action::Scan(0), 'r'),
+            (true, "Wait 10 days", Action::Wait(10), 'w'),
+            (can_miss, "Let a replica miss a delete", Action::MissDelete(key), 'm'),
+            (has_room && is_missing_a_delete, "Repair", Action::Repair, 'm'),
+        ];
+
+        let possible = candidates.into_iter().filter(|(is_possible, ..)| *is_possible);
+        let mut buttons: Vec<_> =
+            possible.map(|(_, label, act, key)| ActionButton::new(label, act, key)).collect();
+        if store.key_range() <= MOST_TOUCHABLE_KEYS {
+            let get = |key: u64| ActionButton {
+                key: None,
+                ..ActionButton::new("Get this key", Action::Get(key as u32), ' ')
+                    .about(subjects::key_subject(key))
+            };
+            buttons.extend((0..store.key_range()).map(get));
+        }
+        buttons
+    }
+}
+
+impl Store {
+    fn perform(&mut self, action: &Action, story: &mut Story<Self>) -> Result<(), String> {
         match *action {
             Action::Put(key) | Action::Delete(key) => {
                 self.need_room(1)?;
@@ -82,45 +129,6 @@ impl Actions for Store {
         Ok(())
     }
 
-    fn action_buttons(&self) -> Vec<ActionButton<Action>> {
-        let lsm = &self.lsm;
-        let key = example_key(self);
-        let has_room = self.need_room(1).is_ok();
-        let is_missing_a_delete = self.replica.is_some_and(|replica| !replica.is_repaired);
-        let can_miss =
-            has_room && !is_missing_a_delete && self.latest_writes.value(key.into(), lsm).is_some();
-        let tables_in_compaction = lsm.compaction().map_or(0, |running| running.inputs.len());
-        let can_compact = lsm.tables().len() > tables_in_compaction;
-
-        // Whether the action is possible, and the button's label, action and shortcut.
-        let candidates = [
-            (true, "Get a key", Action::Get(key), 'g'),
-            (has_room, "Delete a key", Action::Delete(key), 'd'),
-            (true, "Cut the power", Action::Crash, 'c'),
-            (has_room && !lsm.memtable().is_empty(), "Flush", Action::Flush, 'u'),
-            (can_compact, "Compact all", Action::CompactAll, 'a'),
-            (true, "Read the first key", Action::Scan(0), 'r'),
-            (true, "Wait 10 days", Action::Wait(10), 'w'),
-            (can_miss, "Let a replica miss a delete", Action::MissDelete(key), 'm'),
-            (has_room && is_missing_a_delete, "Repair", Action::Repair, 'm'),
-        ];
-
-        let possible = candidates.into_iter().filter(|(is_possible, ..)| *is_possible);
-        let mut buttons: Vec<_> =
-            possible.map(|(_, label, act, key)| ActionButton::new(label, act, key)).collect();
-        if self.key_range() <= MOST_TOUCHABLE_KEYS {
-            let get = |key: u64| ActionButton {
-                key: None,
-                ..ActionButton::new("Get this key", Action::Get(key as u32), ' ')
-                    .about(subjects::key_subject(key))
-            };
-            buttons.extend((0..self.key_range()).map(get));
-        }
-        buttons
-    }
-}
-
-impl Store {
     fn key(&self, key: u32) -> Result<u64, String> {
         within(key, 0..=(self.key_range() - 1) as u32, "the key").map(u64::from)
     }

@@ -8,14 +8,16 @@ mod settings;
 mod store;
 mod subjects;
 
-use explainer::{Meta, Related, Source};
+use explainer::{Explainer, Meta, Related, Source};
+use settings::Settings;
 use sim::SECOND;
-use steps::Structure;
 use store::Store;
 
-explainer::register!(steps::World<Store>, listing::LISTING);
+explainer::register!(World, listing::LISTING);
 
-impl Structure for Store {
+pub type World = steps::World<Store>;
+
+impl Explainer<Settings> for World {
     const META: Meta = Meta {
         slug: "lsm-tree",
         title: "LSM trees",
@@ -83,7 +85,6 @@ impl Structure for Store {
         ("Sketches: how a Bloom filter works", "#/sketches"),
         ("Quorums: replicas and repair", "#/quorum"),
     ];
-    const STROKES: Option<&'static dyn explainer::Strokes<steps::World<Self>>> =
-        Some(&picture::DraggedGet);
+    const STROKES: Option<&'static dyn explainer::Strokes<Self>> = Some(&picture::DraggedGet);
     const SHARED_INPUT: Option<explainer::SharedInput> = Some(storage::import::SHARED);
 }

@@ -1,14 +1,11 @@
 //! The numbers beside the picture: above all, the read, write and space amplification so far.
 
-use crate::store::Invariant;
-use crate::store::Store;
-use explainer::report::Claim;
-use explainer::{Ranked, Readout};
-use steps::{Moment, Readouts};
+use crate::store::{Invariant, Store};
+use crate::{Settings, World};
+use explainer::{Check, Ranked, Readout, Readouts};
 use storage::lsm::Answer;
 
-impl Readouts for Store {
-    const CHECKS: &'static [Claim] = Invariant::CLAIMS;
+impl Readouts<Settings> for World {
     const RANKING: &'static [Ranked] = &[
         Ranked::lower_is_better("write-amp", "write amplification"),
         Ranked::lower_is_better("read-amp", "SSTables per get"),
@@ -20,8 +17,8 @@ impl Readouts for Store {
         Ranked::neutral("tables", "SSTables at the end"),
     ];
 
-    fn readouts(moment: &Moment<Store>) -> Vec<Readout> {
-        let store = moment.after;
+    fn readouts(&self) -> Vec<Readout> {
+        let store = self.shown();
         let lsm = &store.lsm;
         let counters = store.lsm.counters();
         let probes = || {
@@ -92,6 +89,10 @@ impl Readouts for Store {
             unlisted("lost", store.lost_writes.into()),
             unlisted("refused", store.refused_writes.into()),
         ]
+    }
+
+    fn checks(&self) -> Vec<Check> {
+        self.violations.checks(Invariant::CLAIMS)
     }
 }
 

@@ -1,9 +1,10 @@
 //! The things that the reader can follow, and the picture in words.
 
-use crate::store::Store;
+use crate::{Settings, World};
 use draw::scene::Subject;
 use explainer::words::{count, entries};
-use steps::{Moment, SubjectInfo, Subjects};
+use explainer::{SubjectInfo, Subjects};
+use sim::Micros;
 
 explainer::subject_kinds! {
     pub enum SubjectKind {
@@ -24,28 +25,30 @@ pub const REPLICA: Subject = SubjectKind::Replica.subject(2);
 pub const MOST_TOUCHABLE_KEYS: u64 = 64;
 const FOLLOWABLE_OF_A_KIND: usize = 6;
 
-impl Subjects for Store {
+impl Subjects<Settings> for World {
     const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
-        let tables = self
+        let store = self.shown();
+        let tables = store
             .lsm
             .tables()
             .iter()
             .map(|table| table_subject(table.id))
             .take(FOLLOWABLE_OF_A_KIND);
-        let keys = (0..self.key_range())
-            .step_by((self.key_range() as usize).div_ceil(FOLLOWABLE_OF_A_KIND));
+        let keys = (0..store.key_range())
+            .step_by((store.key_range() as usize).div_ceil(FOLLOWABLE_OF_A_KIND));
         [MEMTABLE]
             .into_iter()
-            .chain(self.replica.map(|_| REPLICA))
+            .chain(store.replica.map(|_| REPLICA))
             .chain(tables)
             .chain(keys.map(key_subject))
             .collect()
     }
 
     fn subject_info(&self, subject: Subject) -> Option<SubjectInfo> {
-        let lsm = &self.lsm;
+        let store = self.shown();
+        let lsm = &store.lsm;
         let id = subject.id;
         let (name, state) = match subject {
             LOG => (
@@ -60,7 +63,7 @@ impl Subjects for Store {
                 ("The compaction".into(), merging.unwrap_or("idle".into()))
             }
             REPLICA => {
-                let replica = self.replica?;
+                let replica = store.replica?;
                 let state =
                     if replica.is_repaired { "has sent" } else { "has missed the delete of" };
                 ("Replica B".into(), format!("{state} key {}", replica.kept.key))
@@ -75,8 +78,8 @@ impl Subjects for Store {
                 );
                 (format!("SSTable {id}"), state)
             }
-            key if SubjectKind::Key.includes(key) && u64::from(id) < self.key_range() => {
-                let state = match self.latest_writes.latest(id.into()) {
+            key if SubjectKind::Key.includes(key) && u64::from(id) < store.key_range() => {
+                let state = match store.latest_writes.latest(id.into()) {
                     None => "never written".into(),
                     Some(entry) if entry.is_tombstone => {
                         format!("deleted by write {}", entry.sequence)
@@ -93,10 +96,10 @@ impl Subjects for Store {
         Some(SubjectInfo { name, state })
     }
 
-    fn describe(moment: &Moment<Store>) -> String {
-        let in_memory = entries(moment.after.lsm.memtable().len() as u64);
+    fn describe(&self, _at: Micros) -> String {
+        let in_memory = entries(self.shown().lsm.memtable().len() as u64);
         let layout = "Keys run from left to right, and newer SSTables lie above older ones.";
-        format!("{layout} The memtable at the top has {in_memory}. {}", moment.after.summary())
+        format!("{layout} The memtable at the top has {in_memory}. {}", self.shown().summary())
     }
 }
 

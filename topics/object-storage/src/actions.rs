@@ -1,15 +1,60 @@
 //! The reader's actions and their buttons.
 
-use crate::settings::{Action, Stage};
+use crate::settings::{Action, Settings, Stage};
 use crate::store::{NUMBERS, SignedLink, Store};
-use crate::subjects;
-use explainer::ActionButton;
-use steps::{Actions, Story};
+use crate::{World, subjects};
+use explainer::{ActionButton, Actions};
+use sim::Micros;
+use steps::Story;
 
 const REQUESTS_BEFORE_CRASH: u32 = 2;
 
-impl Actions for Store {
-    fn perform(&mut self, action: &Action, story: &mut Story<Store>) -> Result<(), String> {
+impl Actions<Settings> for World {
+    fn act(&mut self, _at: Micros, action: &Action) -> Result<(), String> {
+        self.apply(action, Store::perform)
+    }
+
+    fn action_buttons(&self) -> Vec<ActionButton<Action>> {
+        let store = self.latest();
+        match store.settings.stage {
+            Stage::Racks => store.rack_buttons(),
+            Stage::Sum => {
+                let lose = |(rack, key)| {
+                    ActionButton::new(&format!("Destroy rack {rack}"), Action::Lose(rack), key)
+                };
+                (1..=NUMBERS.len() as u32).zip(['a', 'c', 'd', 'e']).map(lose).collect()
+            }
+            Stage::Race => vec![ActionButton::new("Play three bad days", Action::Race, 'a')],
+            Stage::Nines => {
+                vec![ActionButton::new(
+                    if store.counts_fire { "Ignore fires" } else { "Count fires" },
+                    Action::Fire,
+                    'a',
+                )]
+            }
+            Stage::Upload => vec![
+                ActionButton::new("Begin an upload", Action::Upload, 'n'),
+                ActionButton::new("Send the rest", Action::Resume, 'c'),
+                ActionButton::new("Abort the upload", Action::Abort, 'a'),
+            ],
+            Stage::Link => vec![
+                ActionButton::new("Open a new URL", Action::Sign, 'n'),
+                ActionButton::new("Change the key", Action::Tamper, 'c'),
+                ActionButton::new("Open it 10 minutes later", Action::Wait, 'w'),
+            ],
+            Stage::Folder => {
+                vec![
+                    ActionButton::new("Rename the folder", Action::Rename, 'n'),
+                    ActionButton::new("Rename, and crash", Action::Interrupt, 'c'),
+                ]
+            }
+            Stage::Prices => vec![ActionButton::new("Read for a month", Action::Bill, 'm')],
+        }
+    }
+}
+
+impl Store {
+    fn perform(&mut self, action: &Action, story: &mut Story<Self>) -> Result<(), String> {
         if action.stage() != self.settings.stage {
             return Err(
                 "this action belongs to another picture; change the setting “Show” first".into()
@@ -43,45 +88,6 @@ impl Actions for Store {
         Ok(())
     }
 
-    fn action_buttons(&self) -> Vec<ActionButton<Action>> {
-        match self.settings.stage {
-            Stage::Racks => self.rack_buttons(),
-            Stage::Sum => {
-                let lose = |(rack, key)| {
-                    ActionButton::new(&format!("Destroy rack {rack}"), Action::Lose(rack), key)
-                };
-                (1..=NUMBERS.len() as u32).zip(['a', 'c', 'd', 'e']).map(lose).collect()
-            }
-            Stage::Race => vec![ActionButton::new("Play three bad days", Action::Race, 'a')],
-            Stage::Nines => {
-                vec![ActionButton::new(
-                    if self.counts_fire { "Ignore fires" } else { "Count fires" },
-                    Action::Fire,
-                    'a',
-                )]
-            }
-            Stage::Upload => vec![
-                ActionButton::new("Begin an upload", Action::Upload, 'n'),
-                ActionButton::new("Send the rest", Action::Resume, 'c'),
-                ActionButton::new("Abort the upload", Action::Abort, 'a'),
-            ],
-            Stage::Link => vec![
-                ActionButton::new("Open a new URL", Action::Sign, 'n'),
-                ActionButton::new("Change the key", Action::Tamper, 'c'),
-                ActionButton::new("Open it 10 minutes later", Action::Wait, 'w'),
-            ],
-            Stage::Folder => {
-                vec![
-                    ActionButton::new("Rename the folder", Action::Rename, 'n'),
-                    ActionButton::new("Rename, and crash", Action::Interrupt, 'c'),
-                ]
-            }
-            Stage::Prices => vec![ActionButton::new("Read for a month", Action::Bill, 'm')],
-        }
-    }
-}
-
-impl Store {
     fn rack_buttons(&self) -> Vec<ActionButton<Action>> {
         let on_rack = |label, action: fn(u32) -> Action, rack: u32, key| {
             ActionButton::new(label, action(rack + 1), key)

@@ -9,14 +9,16 @@ mod settings;
 mod store;
 mod subjects;
 
-use explainer::{Meta, Related, Source};
+use explainer::{Explainer, Meta, Related, Source};
+use settings::Settings;
 use sim::SECOND;
-use steps::Structure;
 use store::Store;
 
-explainer::register!(steps::World<Store>, listing::LISTING);
+explainer::register!(World, listing::LISTING);
 
-impl Structure for Store {
+pub type World = steps::World<Store>;
+
+impl Explainer<Settings> for World {
     const META: Meta = Meta {
         slug: "object-storage",
         title: "Object storage",

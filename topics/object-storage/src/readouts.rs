@@ -1,12 +1,11 @@
 //! The readouts and checks.
 
+use crate::World;
 use crate::model::durability::nines;
 use crate::model::prices::{CLASSES, cheapest};
-use crate::settings::Stage;
-use crate::store::{Answer, Store, one_in};
-use explainer::report::Claim;
-use explainer::{Ranked, Readout};
-use steps::{Moment, Readouts};
+use crate::settings::{Settings, Stage};
+use crate::store::{Answer, one_in};
+use explainer::{Check, Ranked, Readout, Readouts};
 
 explainer::checks! {
     pub enum Invariant {
@@ -24,7 +23,7 @@ fn word(key: &'static str, value: u32, text: &str, label: &str) -> Readout {
     Readout::word(key, Some((value.into(), text.into())), label)
 }
 
-impl Readouts for Store {
+impl Readouts<Settings> for World {
     const RANKING: &'static [Ranked] = &[
         Ranked::neutral("photo", "state of the photo"),
         Ranked::neutral("space", "disk space"),
@@ -41,10 +40,8 @@ impl Readouts for Store {
         Ranked::lower_is_better("archive", "Deep Archive a month"),
     ];
 
-    const CHECKS: &'static [Claim] = Invariant::CLAIMS;
-
-    fn readouts(moment: &Moment<Store>) -> Vec<Readout> {
-        let store = moment.after;
+    fn readouts(&self) -> Vec<Readout> {
+        let store = self.shown();
         let shards = store.settings.noun(2);
         match store.settings.stage {
             Stage::Racks => {
@@ -131,12 +128,12 @@ impl Readouts for Store {
         }
     }
 
-    fn checks(&self) -> &'static [Claim] {
-        match self.settings.stage {
+    fn checks(&self) -> Vec<Check> {
+        self.violations.checks(match self.shown().settings.stage {
             Stage::Racks => const { &[Invariant::Kept.claim(), Invariant::Correct.claim()] },
             Stage::Race => const { &[Invariant::Kept.claim()] },
             Stage::Folder => const { &[Invariant::Together.claim()] },
             _ => &[],
-        }
+        })
     }
 }

@@ -1,9 +1,10 @@
 //! The things that the reader can follow, and the picture in words.
 
-use crate::settings::Stage;
-use crate::store::Store;
+use crate::World;
+use crate::settings::{Settings, Stage};
 use draw::scene::Subject;
-use steps::{Moment, SubjectInfo, Subjects};
+use explainer::{SubjectInfo, Subjects};
+use sim::Micros;
 
 explainer::subject_kinds! {
     pub enum SubjectKind {
@@ -38,39 +39,41 @@ pub fn main_subject(stage: Stage) -> (Subject, &'static str) {
     (kind.subject(1), name)
 }
 
-impl Subjects for Store {
+impl Subjects<Settings> for World {
     const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
-        let racks = if self.settings.stage == Stage::Racks { self.object.racks() } else { 0 };
-        let (main, _) = main_subject(self.settings.stage);
+        let store = self.shown();
+        let racks = if store.settings.stage == Stage::Racks { store.object.racks() } else { 0 };
+        let (main, _) = main_subject(store.settings.stage);
         (0..racks).map(rack).chain([main]).collect()
     }
 
     fn subject_info(&self, subject: Subject) -> Option<SubjectInfo> {
+        let store = self.shown();
         if !self.followable().contains(&subject) {
             return None;
         }
         if !SubjectKind::Rack.includes(subject) {
-            let (_, name) = main_subject(self.settings.stage);
-            return Some(SubjectInfo { name: name.into(), state: self.note.clone() });
+            let (_, name) = main_subject(store.settings.stage);
+            return Some(SubjectInfo { name: name.into(), state: store.note.clone() });
         }
 
         let rack = subject.id - 1;
-        let noun = self.settings.noun(1);
-        let state = match self.object.shard_in(rack) {
-            Some(shard) if self.object.shards[shard].is_intact() => {
+        let noun = store.settings.noun(1);
+        let state = match store.object.shard_in(rack) {
+            Some(shard) if store.object.shards[shard].is_intact() => {
                 format!("holds {noun} {}", shard + 1)
             }
             Some(shard) => format!("holds {noun} {}, which is damaged", shard + 1),
-            None if self.object.is_rack_dead[rack as usize] => "dead".into(),
+            None if store.object.is_rack_dead[rack as usize] => "dead".into(),
             None => "empty".into(),
         };
         Some(SubjectInfo { name: format!("Rack {}", subject.id), state })
     }
 
-    fn describe(moment: &Moment<Store>) -> String {
-        let picture = match moment.after.settings.stage {
+    fn describe(&self, _at: Micros) -> String {
+        let picture = match self.shown().settings.stage {
             Stage::Racks => {
                 "A photo is spread over a row of racks. Below them is what the store reads back."
             }
@@ -84,6 +87,6 @@ impl Subjects for Store {
             Stage::Folder => "The photos of a folder stand beside their names.",
             Stage::Prices => "Each storage class has a bar for its monthly bill.",
         };
-        format!("{picture} {}", moment.after.note)
+        format!("{picture} {}", self.shown().note)
     }
 }

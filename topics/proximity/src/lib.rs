@@ -12,14 +12,16 @@ mod subjects;
 pub mod terrain;
 pub mod town;
 
-use explainer::{Meta, Related, Source, Strokes};
+use explainer::{Explainer, Meta, Related, Source, Strokes};
+use settings::Settings;
 use sim::SECOND;
-use steps::Structure;
 use town::Town;
 
-explainer::register!(steps::World<Town>, listing::LISTING);
+explainer::register!(World, listing::LISTING);
 
-impl Structure for Town {
+pub type World = steps::World<Town>;
+
+impl Explainer<Settings> for World {
     const META: Meta = Meta {
         slug: "proximity",
         title: "Places nearby",
@@ -68,5 +70,5 @@ impl Structure for Town {
         ("Sharding: hot shards, and queries that ask all", "#/sharding"),
         ("Full-text search: an index of words", "#/search"),
     ];
-    const STROKES: Option<&'static dyn Strokes<steps::World<Town>>> = Some(&picture::Dragging);
+    const STROKES: Option<&'static dyn Strokes<Self>> = Some(&picture::Dragging);
 }

@@ -1,11 +1,10 @@
 //! The readouts and checks.
 
+use crate::World;
 use crate::model::{Circle, Cover};
-use crate::settings::{Sharding, Show};
+use crate::settings::{Settings, Sharding, Show};
 use crate::town::{SHARDS, Town};
-use explainer::report::Claim;
-use explainer::{Ranked, Readout};
-use steps::{Moment, Readouts};
+use explainer::{Check, Ranked, Readout, Readouts};
 
 explainer::checks! {
     pub enum Invariant {
@@ -27,7 +26,7 @@ explainer::checks! {
     }
 }
 
-impl Readouts for Town {
+impl Readouts<Settings> for World {
     const RANKING: &'static [Ranked] = &[
         Ranked::lower_is_better("read", "last search’s reads"),
         Ranked::neutral("found", "last search’s results"),
@@ -40,9 +39,8 @@ impl Readouts for Town {
         Ranked::neutral("crossings", "edges crossed"),
     ];
 
-    const CHECKS: &'static [Claim] = Invariant::CLAIMS;
-
-    fn readouts(moment: &Moment<Town>) -> Vec<Readout> {
+    fn readouts(&self) -> Vec<Readout> {
+        let moment = &self.moment();
         let town = moment.after;
         let cost = moment.cost();
         let index = &town.index;
@@ -124,14 +122,15 @@ impl Readouts for Town {
         readouts
     }
 
-    fn checks(&self) -> &'static [Claim] {
-        match (self.settings.show, self.settings.sharding) {
+    fn checks(&self) -> Vec<Check> {
+        let town = self.shown();
+        self.violations.checks(match (town.settings.show, town.settings.sharding) {
             (Show::Zone, _) => &[],
             (_, Sharding::None) => {
                 const { &[Invariant::Complete.claim(), Invariant::Selective.claim()] }
             }
-            _ => Self::CHECKS,
-        }
+            _ => Invariant::CLAIMS,
+        })
     }
 }
 

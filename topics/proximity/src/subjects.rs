@@ -1,11 +1,12 @@
 //! The things that the reader can follow, and the picture in words.
 
-use crate::picture;
-use crate::settings::{Sharding, Show};
+use crate::settings::{Settings, Sharding, Show};
 use crate::town::{SHARDS, Town, length};
+use crate::{World, picture};
 use draw::scene::Subject;
 use explainer::words::count;
-use steps::{Moment, SubjectInfo, Subjects};
+use explainer::{SubjectInfo, Subjects};
+use sim::Micros;
 
 explainer::subject_kinds! {
     pub enum SubjectKind {
@@ -19,11 +20,12 @@ pub const YOU: Subject = SubjectKind::You.subject(1);
 pub const INDEX: Subject = SubjectKind::Index.subject(1);
 pub const SHARD_NAMES: [&str; SHARDS] = ["A", "B", "C", "D"];
 
-impl Subjects for Town {
+impl Subjects<Settings> for World {
     const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
-        match (self.settings.show, self.settings.sharding) {
+        let town = self.shown();
+        match (town.settings.show, town.settings.sharding) {
             (Show::Zone, _) => vec![YOU],
             (_, Sharding::None) => vec![YOU, INDEX],
             _ => [YOU].into_iter().chain((0..SHARDS).map(shard)).collect(),
@@ -31,32 +33,34 @@ impl Subjects for Town {
     }
 
     fn subject_info(&self, subject: Subject) -> Option<SubjectInfo> {
+        let town = self.shown();
         if !self.followable().contains(&subject) {
             return None;
         }
         let (name, state) = match SubjectKind::of(subject) {
-            Some(SubjectKind::You) if self.settings.show == Show::Zone => {
+            Some(SubjectKind::You) if town.settings.show == Show::Zone => {
                 ("You".into(), "at the start of the ray".into())
             }
             Some(SubjectKind::You) => {
-                ("You".into(), format!("searching within {}", length(self.radius.into())))
+                ("You".into(), format!("searching within {}", length(town.radius.into())))
             }
             Some(SubjectKind::Index) => (
                 "The stored places".into(),
-                format!("{}, {}", count(self.index.places.len(), "place"), order(self)),
+                format!("{}, {}", count(town.index.places.len(), "place"), order(town)),
             ),
             _ => {
                 let number = subject.id.checked_sub(1)? as usize;
                 (
                     format!("Shard {}", SHARD_NAMES.get(number)?),
-                    count(*self.shard_sizes().get(number)?, "place"),
+                    count(*town.shard_sizes().get(number)?, "place"),
                 )
             }
         };
         Some(SubjectInfo { name, state })
     }
 
-    fn describe(moment: &Moment<Town>) -> String {
+    fn describe(&self, _at: Micros) -> String {
+        let moment = &self.moment();
         let town = moment.after;
         let map = match town.settings.show {
             Show::Zone => "a zone".into(),

@@ -12,7 +12,7 @@ use explainer::Tone;
 use explainer::words::{count, number, quantity};
 use sim::{MS, Micros};
 use std::rc::Rc;
-use steps::{Simulation, Step, Story, Touch};
+use steps::{Step, Story, Structure, Touch};
 
 pub const SHARDS: usize = 4;
 /// The reader's position is given in this many parts of the map's width and height.
@@ -70,7 +70,7 @@ pub fn length(metres: f64) -> String {
     }
 }
 
-impl Simulation for Town {
+impl Structure for Town {
     type Settings = Settings;
     type Operation = Action;
     type Detail = ();

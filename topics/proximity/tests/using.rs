@@ -2,11 +2,11 @@
 
 use super::runs;
 use draw::scene::Shape;
-use explainer::{Drawing as _, Drawn, SettingsSchema, Strokes, View};
+use explainer::{Drawing as _, Drawn, SettingsSchema, Simulation, Strokes, View};
 use proximity::picture::Dragging;
 use proximity::settings::{Action, Settings};
 use proximity::town::Town;
-use steps::{Simulation, World};
+use steps::World;
 
 #[test]
 fn the_cost_counts_each_cell_and_place_once() {
@@ -23,7 +23,7 @@ fn the_cost_counts_each_cell_and_place_once() {
 
 #[test]
 fn the_handle_drags_the_radius_and_the_map_drags_the_centre() {
-    let world = World::new(Town::new(&Settings::new(), 1, &Default::default()));
+    let world = World::<Town>::new(&Settings::new(), 1, &Default::default());
     let view = View::sized(802.0, 586.0);
     let scene = world.scene(0, &view, &mut ());
     let handle = scene.shapes().find_map(|shape| match shape {

@@ -1,5 +1,6 @@
 //! The reader's actions and their buttons.
 
+use crate::World;
 use crate::import::Reports;
 use crate::lab::items::Item;
 use crate::lab::locking::index;
@@ -7,31 +8,17 @@ use crate::lab::{Lab, Stage};
 use crate::model::lock::owner;
 use crate::model::persistence::{Crash, PAGES};
 use crate::readouts::Invariant;
-use crate::settings::{Action, Setting, Show};
+use crate::settings::{Action, Setting, Settings, Show};
 use crate::subjects::item;
-use explainer::{ActionButton, Assignment, TextAction};
-use steps::{Actions, Simulation, Story};
+use explainer::{ActionButton, Actions, Assignment, TextAction};
+use sim::Micros;
+use steps::{Story, Structure};
 
 pub const OTHER_PICTURE: &str =
     "this action belongs to another picture; choose that one under “Picture”";
 
 impl Lab {
-    /// Whether the leaderboard has no player "owl", whom the search button looks for.
-    fn lacks_owl(&self) -> bool {
-        let Stage::Console(console) = &self.stage else { return false };
-        console.sorted_set().is_some_and(|set| set.search(b"owl").is_empty())
-    }
-}
-
-impl Actions for Lab {
-    const TEXT_ACTIONS: &'static [TextAction] = &[TextAction {
-        label: "Send a command",
-        hint: "such as ZADD board 60 emu",
-        act: "run",
-        is_main: true,
-    }];
-
-    fn perform(&mut self, action: &Action, story: &mut Story<Lab>) -> Result<(), String> {
+    fn perform(&mut self, action: &Action, story: &mut Story<Self>) -> Result<(), String> {
         let head = match (&mut self.stage, action) {
             (_, Action::Reset) => {
                 *self = Lab::new(&self.settings, self.seed, &Reports);
@@ -87,9 +74,29 @@ impl Actions for Lab {
         Ok(())
     }
 
+    /// Whether the leaderboard has no player "owl", whom the search button looks for.
+    fn lacks_owl(&self) -> bool {
+        let Stage::Console(console) = &self.stage else { return false };
+        console.sorted_set().is_some_and(|set| set.search(b"owl").is_empty())
+    }
+}
+
+impl Actions<Settings> for World {
+    const TEXT_ACTIONS: &'static [TextAction] = &[TextAction {
+        label: "Send a command",
+        hint: "such as ZADD board 60 emu",
+        act: "run",
+        is_main: true,
+    }];
+
+    fn act(&mut self, _at: Micros, action: &Action) -> Result<(), String> {
+        self.apply(action, Lab::perform)
+    }
+
     fn present_values(&self) -> Vec<Assignment> {
-        if let Stage::Console(console) = &self.stage
-            && matches!(self.settings.show, Show::Board | Show::Memory)
+        let lab = self.shown();
+        if let Stage::Console(console) = &lab.stage
+            && matches!(lab.settings.show, Show::Board | Show::Memory)
             && let Some(set) = console.sorted_set()
         {
             return vec![Setting::Players.to(set.list.count())];
@@ -98,14 +105,15 @@ impl Actions for Lab {
     }
 
     fn action_buttons(&self) -> Vec<ActionButton<Action>> {
+        let lab = self.latest();
         let send = |label: &str, line: &str, key: char| {
             ActionButton::new(label, Action::Run(line.into()), key)
         };
         let add = |label: &str| ActionButton::new(label, Action::Add, 'a');
         let wait = ActionButton::new("Let 6 s pass", Action::Wait(6), 'w');
-        let mut buttons = match (&self.stage, self.settings.show) {
+        let mut buttons = match (&lab.stage, lab.settings.show) {
             (_, Show::Board) => vec![
-                if self.lacks_owl() {
+                if lab.lacks_owl() {
                     send("Look for a missing player", "ZRANK board owl", 'o')
                 } else {
                     send("Find owl", "ZRANK board owl", 'o')
@@ -162,7 +170,7 @@ impl Actions for Lab {
         buttons.push(ActionButton::new("Start over", Action::Reset, 'x'));
 
         // Each object in the picture has an action too, which a click on it performs.
-        for (index, Item { label, act, .. }) in self.items().into_iter().enumerate() {
+        for (index, Item { label, act, .. }) in lab.items().into_iter().enumerate() {
             buttons.push(ActionButton { label, act, subject: Some(item(index)), key: None });
         }
         buttons

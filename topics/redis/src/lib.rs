@@ -10,16 +10,18 @@ mod readouts;
 pub mod settings;
 mod subjects;
 
-use explainer::{Meta, Related, Source};
+use explainer::{Explainer, Meta, Related, Source};
 use lab::Lab;
+use settings::Settings;
 use sim::SECOND;
-use steps::Structure;
 
-explainer::register!(steps::World<Lab>, listing::LISTING);
+explainer::register!(World, listing::LISTING);
+
+pub type World = steps::World<Lab>;
 
 const FENCING: &str = "#/raft?lesson=lock.5";
 
-impl Structure for Lab {
+impl Explainer<Settings> for World {
     const META: Meta = Meta {
         slug: "redis",
         title: "Inside Redis",

@@ -1,12 +1,11 @@
 //! The numbers that the page shows beside the picture, and the invariants that a run can violate.
 
+use crate::World;
 use crate::lab::console::Console;
-use crate::lab::{FRAMES, Lab, Stage};
+use crate::lab::{FRAMES, Stage};
 use crate::model::persistence::PAGES;
-use crate::settings::Show;
-use explainer::report::Claim;
-use explainer::{Ranked, Readout};
-use steps::{Moment, Readouts};
+use crate::settings::{Settings, Show};
+use explainer::{Check, Ranked, Readout, Readouts};
 
 explainer::checks! {
     pub enum Invariant {
@@ -24,7 +23,7 @@ explainer::checks! {
     }
 }
 
-impl Readouts for Lab {
+impl Readouts<Settings> for World {
     const RANKING: &'static [Ranked] = &[
         Ranked::neutral("players", "players"),
         Ranked::neutral("jumps", "last command’s hops"),
@@ -49,10 +48,8 @@ impl Readouts for Lab {
         Ranked::neutral("locked", "servers with the lock"),
     ];
 
-    const CHECKS: &'static [Claim] = Invariant::CLAIMS;
-
-    fn readouts(moment: &Moment<Lab>) -> Vec<Readout> {
-        let lab = moment.after;
+    fn readouts(&self) -> Vec<Readout> {
+        let lab = self.shown();
         let in_ms = |micros: u32| Some(f64::from(micros) / 1e3);
         match &lab.stage {
             Stage::Console(console) => console_readouts(console, lab.settings.show),
@@ -103,13 +100,13 @@ impl Readouts for Lab {
         }
     }
 
-    fn checks(&self) -> &'static [Claim] {
-        match self.stage {
+    fn checks(&self) -> Vec<Check> {
+        self.violations.checks(match self.shown().stage {
             Stage::Thread(_) => const { &[Invariant::Prompt.claim()] },
             Stage::Crash(_) => const { &[Invariant::Durable.claim()] },
             Stage::Lock(_) => const { &[Invariant::Exclusive.claim()] },
             _ => &[],
-        }
+        })
     }
 }
 

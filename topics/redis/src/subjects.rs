@@ -1,10 +1,12 @@
 //! Names and descriptions of the objects in the picture, for tooltips and screen readers.
 
-use crate::lab::{Lab, Stage};
+use crate::lab::Stage;
 use crate::model::lock::CLIENTS;
+use crate::{Settings, World};
 use draw::scene::Subject;
 use explainer::words::capitalised;
-use steps::{Moment, SubjectInfo, Subjects};
+use explainer::{SubjectInfo, Subjects};
+use sim::Micros;
 
 explainer::subject_kinds! {
     pub enum SubjectKind {
@@ -31,27 +33,29 @@ pub fn client(index: usize) -> Subject {
     SubjectKind::Client.subject(index as u32 + 1)
 }
 
-impl Subjects for Lab {
+impl Subjects<Settings> for World {
     const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
-        let actors = match self.stage {
+        let lab = self.shown();
+        let actors = match lab.stage {
             Stage::Console(_) => vec![COMMAND],
             Stage::Thread(_) | Stage::Pipeline => vec![THREAD],
             Stage::Lock(_) => vec![client(0), client(1)],
             _ => vec![MEMORY],
         };
-        actors.into_iter().chain((0..self.items().len().min(LISTED_ITEMS)).map(item)).collect()
+        actors.into_iter().chain((0..lab.items().len().min(LISTED_ITEMS)).map(item)).collect()
     }
 
     fn subject_info(&self, subject: Subject) -> Option<SubjectInfo> {
+        let lab = self.shown();
         if SubjectKind::Item.includes(subject) {
-            let item = self.items().into_iter().nth((subject.id as usize).checked_sub(1)?)?;
-            return Some(SubjectInfo { name: capitalised(&item.name), state: self.note() });
+            let item = lab.items().into_iter().nth((subject.id as usize).checked_sub(1)?)?;
+            return Some(SubjectInfo { name: capitalised(&item.name), state: lab.note() });
         }
         let index = self.followable().iter().position(|listed| *listed == subject)?;
         let name = format!("The {}", subject.kind);
-        Some(match &self.stage {
+        Some(match &lab.stage {
             Stage::Lock(locking) => SubjectInfo {
                 name: format!("Client {}", CLIENTS[index]),
                 state: if locking.lock.is_working[index] { "at work" } else { "idle" }.into(),
@@ -60,12 +64,12 @@ impl Subjects for Lab {
                 name,
                 state: console.reply.as_ref().map_or("no reply yet".into(), |reply| reply.text()),
             },
-            _ => SubjectInfo { name, state: self.note() },
+            _ => SubjectInfo { name, state: lab.note() },
         })
     }
 
-    fn describe(moment: &Moment<Lab>) -> String {
-        let lab = moment.after;
+    fn describe(&self, _at: Micros) -> String {
+        let lab = self.shown();
         let scene = match &lab.stage {
             Stage::Console(console) => match &console.reply {
                 Some(reply) => &format!("The reply to {} is {}.", console.line, reply.text()),

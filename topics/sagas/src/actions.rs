@@ -2,27 +2,22 @@
 //! button is its keyboard shortcut.
 
 use crate::model::books::Service;
-use crate::settings::Action;
+use crate::settings::{Action, Settings};
 use crate::shop::{self, AMOUNT, Cause, Shop};
 use crate::subjects::{SHIPPING, subject};
-use crate::words;
-use explainer::ActionButton;
-use steps::{Actions, Story};
+use crate::{World, words};
+use explainer::{ActionButton, Actions};
+use sim::Micros;
+use steps::Story;
 
-impl Actions for Shop {
-    fn perform(&mut self, action: &Action, story: &mut Story<Shop>) -> Result<(), String> {
-        let caption = match self {
-            Shop::Saga(saga) => shop::act_on_saga(saga, action),
-            Shop::Outbox(outbox) => shop::act_on_outbox(outbox, action),
-            Shop::EventLog(log) => shop::act_on_log(log, action),
-        }?;
-        self.record_step(story, Cause::Action, Some(caption));
-        Ok(())
+impl Actions<Settings> for World {
+    fn act(&mut self, _at: Micros, action: &Action) -> Result<(), String> {
+        self.apply(action, Shop::perform)
     }
 
     fn action_buttons(&self) -> Vec<ActionButton<Action>> {
         let order = ActionButton::new("Place an order", Action::Order, 'o');
-        match self {
+        match self.latest() {
             Shop::Saga(saga) => vec![
                 order,
                 ActionButton::new("Order with a bad address", Action::BadAddress, 'a'),
@@ -67,5 +62,17 @@ impl Actions for Shop {
                 ActionButton::new("Two withdrawals at once", Action::Race, 'x'),
             ],
         }
+    }
+}
+
+impl Shop {
+    fn perform(&mut self, action: &Action, story: &mut Story<Self>) -> Result<(), String> {
+        let caption = match self {
+            Shop::Saga(saga) => shop::act_on_saga(saga, action),
+            Shop::Outbox(outbox) => shop::act_on_outbox(outbox, action),
+            Shop::EventLog(log) => shop::act_on_log(log, action),
+        }?;
+        self.record_step(story, Cause::Action, Some(caption));
+        Ok(())
     }
 }

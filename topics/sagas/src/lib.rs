@@ -15,14 +15,16 @@ mod shop;
 mod subjects;
 mod words;
 
-use explainer::{Meta, Related, Source};
+use explainer::{Explainer, Meta, Related, Source};
+use settings::Settings;
 use shop::Shop;
 use sim::SECOND;
-use steps::Structure;
 
-explainer::register!(steps::World<Shop>, listing::LISTING, faults: Some(faults::plan));
+explainer::register!(World, listing::LISTING, faults: Some(faults::plan));
 
-impl Structure for Shop {
+pub type World = steps::World<Shop>;
+
+impl Explainer<Settings> for World {
     const META: Meta = Meta {
         slug: "sagas",
         title: "Sagas, outbox and event logs",

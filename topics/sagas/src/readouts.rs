@@ -9,9 +9,9 @@ use crate::model::outbox::{Handling, Outbox};
 use crate::model::saga::{Saga, Status};
 use crate::shop::Shop;
 use crate::words::dollars;
+use crate::{Settings, World};
 use explainer::report::Claim;
-use explainer::{Ranked, Readout};
-use steps::{Moment, Readouts};
+use explainer::{Check, Ranked, Readout, Readouts};
 
 explainer::checks! {
     pub enum Invariant {
@@ -42,7 +42,7 @@ const OUTBOX_CHECKS: &[Claim] =
 const EVENT_LOG_CHECKS: &[Claim] =
     &[Invariant::Fresh.claim(), Invariant::Faithful.claim(), Invariant::Covered.claim()];
 
-impl Readouts for Shop {
+impl Readouts<Settings> for World {
     const RANKING: &'static [Ranked] = &[
         Ranked::neutral("complete", "complete at the end"),
         Ranked::lower_is_better("wrong", "wrongly booked orders"),
@@ -62,34 +62,20 @@ impl Readouts for Shop {
         Ranked::neutral("rejected", "withdrawals rejected"),
     ];
 
-    const CHECKS: &'static [Claim] = const {
-        &[
-            Invariant::Ends.claim(),
-            Invariant::Books.claim(),
-            Invariant::Isolated.claim(),
-            Invariant::Kept.claim(),
-            Invariant::Real.claim(),
-            Invariant::Once.claim(),
-            Invariant::Fresh.claim(),
-            Invariant::Faithful.claim(),
-            Invariant::Covered.claim(),
-        ]
-    };
-
-    fn readouts(moment: &Moment<Shop>) -> Vec<Readout> {
-        match moment.after {
+    fn readouts(&self) -> Vec<Readout> {
+        match self.shown() {
             Shop::Saga(saga) => saga_readouts(saga),
             Shop::Outbox(outbox) => outbox_readouts(outbox),
             Shop::EventLog(log) => event_log_readouts(log),
         }
     }
 
-    fn checks(&self) -> &'static [Claim] {
-        match self {
+    fn checks(&self) -> Vec<Check> {
+        self.violations.checks(match self.shown() {
             Shop::Saga(_) => SAGA_CHECKS,
             Shop::Outbox(_) => OUTBOX_CHECKS,
             Shop::EventLog(_) => EVENT_LOG_CHECKS,
-        }
+        })
     }
 }
 

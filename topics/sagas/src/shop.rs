@@ -11,7 +11,7 @@ use crate::model::saga::{self, Fault, Flaw, News, Node, Saga};
 use crate::settings::{Action, Pattern, Settings};
 use crate::words;
 use sim::{Micros, SECOND};
-use steps::{Simulation, Step, Story, Touch};
+use steps::{Step, Story, Structure, Touch};
 
 const BEAT: Micros = SECOND;
 /// The dollars that the reader deposits or withdraws.
@@ -37,7 +37,7 @@ pub enum Cause {
     Action,
 }
 
-impl Simulation for Shop {
+impl Structure for Shop {
     type Settings = Settings;
     type Operation = Action;
     type Detail = Cause;

@@ -3,9 +3,11 @@
 use crate::model::books::Service;
 use crate::shop::Shop;
 use crate::words::{self, dollars};
+use crate::{Settings, World};
 use draw::scene::Subject;
 use explainer::words::count;
-use steps::{Moment, SubjectInfo, Subjects};
+use explainer::{SubjectInfo, Subjects};
+use sim::Micros;
 
 explainer::subject_kinds! {
     pub enum SubjectKind {
@@ -31,20 +33,21 @@ pub const LOG: Subject = only(SubjectKind::Log);
 pub const PROJECTOR: Subject = only(SubjectKind::Projector);
 pub const READ_MODEL: Subject = only(SubjectKind::Model);
 
-impl Subjects for Shop {
+impl Subjects<Settings> for World {
     const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
-        components(self).into_iter().map(|(subject, _)| subject).collect()
+        components(self.shown()).into_iter().map(|(subject, _)| subject).collect()
     }
 
     fn subject_info(&self, subject: Subject) -> Option<SubjectInfo> {
-        let (_, info) = components(self).into_iter().find(|(listed, _)| *listed == subject)?;
+        let (_, info) =
+            components(self.shown()).into_iter().find(|(listed, _)| *listed == subject)?;
         Some(info)
     }
 
-    fn describe(moment: &Moment<Shop>) -> String {
-        let sentences: Vec<_> = components(moment.after)
+    fn describe(&self, _at: Micros) -> String {
+        let sentences: Vec<_> = components(self.shown())
             .into_iter()
             .map(|(_, info)| format!("{}: {}.", info.name, info.state))
             .collect();

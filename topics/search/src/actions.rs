@@ -1,15 +1,15 @@
 //! The reader's actions and their buttons.
 
-use crate::documents;
 use crate::engine::{Engine, Focus};
-use crate::settings::{Action, Refresh, Setting};
-use crate::shop;
+use crate::settings::{Action, Refresh, Setting, Settings};
 use crate::subjects::document_subject;
+use crate::{World, documents, shop};
 use explainer::words::shortened;
-use explainer::{ActionButton, Assignment, TextAction};
-use steps::{Actions, Story};
+use explainer::{ActionButton, Actions, Assignment, TextAction};
+use sim::Micros;
+use steps::Story;
 
-impl Actions for Engine {
+impl Actions<Settings> for World {
     const TEXT_ACTIONS: &'static [TextAction] = &[
         TextAction {
             label: "Search for",
@@ -31,7 +31,58 @@ impl Actions for Engine {
         },
     ];
 
-    fn perform(&mut self, action: &Action, story: &mut Story<Engine>) -> Result<(), String> {
+    fn act(&mut self, _at: Micros, action: &Action) -> Result<(), String> {
+        self.apply(action, Engine::perform)
+    }
+
+    fn present_values(&self) -> Vec<Assignment> {
+        let engine = self.shown();
+        vec![Setting::Documents.to(engine.texts.len() - engine.deleted.len())]
+    }
+
+    fn action_buttons(&self) -> Vec<ActionButton<Action>> {
+        let engine = self.latest();
+        if let Focus::Shop(lookup) = &engine.focus {
+            return shop::action_buttons(engine.settings.show, lookup.as_ref());
+        }
+
+        let (first_word, second_word) = engine.example_words();
+        let search = |operator| Action::Search(format!("{first_word} {operator} {second_word}"));
+        let mut buttons = vec![
+            ActionButton::new("Search with OR", search("OR"), 'o'),
+            ActionButton::new("Search with AND", search("AND"), 'n'),
+            ActionButton::new(
+                "Add a document",
+                Action::Add("Two cats swim in the river".into()),
+                'a',
+            ),
+        ];
+        if engine.settings.refresh == Refresh::Manual {
+            buttons.push(ActionButton::new("Refresh", Action::Refresh, 'e'));
+        }
+
+        buttons.push(ActionButton::new("Merge segments", Action::Merge, 'm'));
+        let (label, act) = if engine.is_cut {
+            ("Heal the link", Action::Heal)
+        } else {
+            ("Cut the link", Action::Cut)
+        };
+        buttons.push(ActionButton::new(label, act, 'c'));
+        buttons.push(ActionButton::new("Scan without the index", Action::Scan(first_word), 'w'));
+        for document in
+            engine.documents_to_follow().filter(|document| !engine.deleted.contains(document))
+        {
+            buttons.push(
+                ActionButton::new("Delete it", Action::Delete(document), 'd')
+                    .about(document_subject(document)),
+            );
+        }
+        buttons
+    }
+}
+
+impl Engine {
+    fn perform(&mut self, action: &Action, story: &mut Story<Self>) -> Result<(), String> {
         if self.is_shop() {
             return self.search_shop(action, story);
         }
@@ -51,51 +102,6 @@ impl Actions for Engine {
         Ok(())
     }
 
-    fn present_values(&self) -> Vec<Assignment> {
-        vec![Setting::Documents.to(self.texts.len() - self.deleted.len())]
-    }
-
-    fn action_buttons(&self) -> Vec<ActionButton<Action>> {
-        if let Focus::Shop(lookup) = &self.focus {
-            return shop::action_buttons(self.settings.show, lookup.as_ref());
-        }
-
-        let (first_word, second_word) = self.example_words();
-        let search = |operator| Action::Search(format!("{first_word} {operator} {second_word}"));
-        let mut buttons = vec![
-            ActionButton::new("Search with OR", search("OR"), 'o'),
-            ActionButton::new("Search with AND", search("AND"), 'n'),
-            ActionButton::new(
-                "Add a document",
-                Action::Add("Two cats swim in the river".into()),
-                'a',
-            ),
-        ];
-        if self.settings.refresh == Refresh::Manual {
-            buttons.push(ActionButton::new("Refresh", Action::Refresh, 'e'));
-        }
-
-        buttons.push(ActionButton::new("Merge segments", Action::Merge, 'm'));
-        let (label, act) = if self.is_cut {
-            ("Heal the link", Action::Heal)
-        } else {
-            ("Cut the link", Action::Cut)
-        };
-        buttons.push(ActionButton::new(label, act, 'c'));
-        buttons.push(ActionButton::new("Scan without the index", Action::Scan(first_word), 'w'));
-        for document in
-            self.documents_to_follow().filter(|document| !self.deleted.contains(document))
-        {
-            buttons.push(
-                ActionButton::new("Delete it", Action::Delete(document), 'd')
-                    .about(document_subject(document)),
-            );
-        }
-        buttons
-    }
-}
-
-impl Engine {
     /// The two words that the buttons search for. For the reader's own documents, they are the
     /// first and the last word of document 1, in quotation marks.
     fn example_words(&self) -> (String, String) {

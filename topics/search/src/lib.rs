@@ -13,13 +13,15 @@ mod shop;
 mod subjects;
 
 use engine::Engine;
-use explainer::{Meta, Related, Source, Strokes};
+use explainer::{Explainer, Meta, Related, Source, Strokes};
+use settings::Settings;
 use sim::SECOND;
-use steps::Structure;
 
-explainer::register!(steps::World<Engine>, listing::LISTING);
+explainer::register!(World, listing::LISTING);
 
-impl Structure for Engine {
+pub type World = steps::World<Engine>;
+
+impl Explainer<Settings> for World {
     const META: Meta = Meta {
         slug: "search",
         title: "Full-text search",
@@ -85,5 +87,5 @@ impl Structure for Engine {
         ("Sharding: a query that asks every shard", "#/sharding"),
         ("The outbox: two writes that belong together", "#/sagas?lesson=outbox.1"),
     ];
-    const STROKES: Option<&'static dyn Strokes<steps::World<Engine>>> = Some(&picture::Dragging);
+    const STROKES: Option<&'static dyn Strokes<Self>> = Some(&picture::Dragging);
 }

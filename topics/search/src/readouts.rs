@@ -3,21 +3,20 @@
 //! A `Moment` is a point in the animation of one step, between the engine `before` and `after` it.
 //! A *posting* is one document in the list of a word.
 
-use crate::engine::Invariant;
-use crate::engine::{Engine, Focus};
+use crate::engine::{Engine, Focus, Invariant};
 use crate::model::best;
 use crate::shop::Lookup;
 use crate::shop::catalogue::PRODUCTS;
-use explainer::report::Claim;
-use explainer::{Ranked, Readout};
-use steps::{Moment, Readouts};
+use crate::{Settings, World};
+use explainer::{Check, Ranked, Readout, Readouts};
+use steps::Moment;
 
 const NO_DECIMALS: u32 = 0;
 const NO_UNIT: &str = "";
 /// The share of a step's motion after which a cursor counts as having reached its next posting.
 const CURSOR_ARRIVAL: f32 = 0.95;
 
-impl Readouts for Engine {
+impl Readouts<Settings> for World {
     const RANKING: &'static [Ranked] = &[
         Ranked::lower_is_better("total-read", "postings read in all"),
         Ranked::lower_is_better("total-missed", "matches missed"),
@@ -29,9 +28,8 @@ impl Readouts for Engine {
         Ranked::neutral("results", "results returned"),
     ];
 
-    const CHECKS: &'static [Claim] = Invariant::CLAIMS;
-
-    fn readouts(moment: &Moment<Engine>) -> Vec<Readout> {
+    fn readouts(&self) -> Vec<Readout> {
+        let moment = &self.moment();
         let engine = moment.after;
         let cost = moment.cost();
         if let Focus::Shop(lookup) = &engine.focus {
@@ -85,15 +83,16 @@ impl Readouts for Engine {
         readouts
     }
 
-    fn checks(&self) -> &'static [Claim] {
-        if self.is_shop() {
-            return &[];
+    fn checks(&self) -> Vec<Check> {
+        let engine = self.shown();
+        if engine.is_shop() {
+            return Vec::new();
         }
-        if self.settings.shards > 1 {
-            Self::CHECKS
+        self.violations.checks(if engine.settings.shards > 1 {
+            Invariant::CLAIMS
         } else {
             const { &[Invariant::Complete.claim(), Invariant::NoGhosts.claim()] }
-        }
+        })
     }
 }
 

@@ -3,9 +3,11 @@
 use crate::engine::{Change, Engine, Focus, Holdup};
 use crate::model::best;
 use crate::shop::{self, catalogue};
+use crate::{Settings, World};
 use draw::scene::Subject;
 use explainer::words::{count, shortened};
-use steps::{Moment, SubjectInfo, Subjects};
+use explainer::{SubjectInfo, Subjects};
+use sim::Micros;
 
 explainer::subject_kinds! {
     pub enum SubjectKind {
@@ -14,41 +16,43 @@ explainer::subject_kinds! {
     }
 }
 
-impl Subjects for Engine {
+impl Subjects<Settings> for World {
     const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
-        if self.is_shop() {
+        let engine = self.shown();
+        if engine.is_shop() {
             return catalogue::products().map(product_subject).collect();
         }
-        self.documents_to_follow().map(document_subject).collect()
+        engine.documents_to_follow().map(document_subject).collect()
     }
 
     fn subject_info(&self, subject: Subject) -> Option<SubjectInfo> {
-        match (SubjectKind::of(subject), self.is_shop()) {
+        let engine = self.shown();
+        match (SubjectKind::of(subject), engine.is_shop()) {
             (Some(SubjectKind::Product), true) => return product_info(subject.id.checked_sub(1)?),
             (Some(SubjectKind::Document), false) => {}
             _ => return None,
         }
 
         let document = subject.id;
-        let is_deleted = self.deleted.contains(&document);
+        let is_deleted = engine.deleted.contains(&document);
         let change = if is_deleted { Change::Delete(document) } else { Change::Add(document) };
-        let delay = match self.holdup_of(change) {
+        let delay = match engine.holdup_of(change) {
             None => "",
             Some(Holdup::Buffer) => "; the change is in the buffer",
             Some(Holdup::Outbox) => "; the change is in the outbox",
             Some(Holdup::Lost) => "; the index has missed the change",
         };
 
-        let text = shortened(self.text(document)?, 100);
+        let text = shortened(engine.text(document)?, 100);
         let deleted = if is_deleted { ", deleted" } else { "" };
         let state = format!("“{text}”{deleted}{delay}");
         Some(SubjectInfo { name: format!("Document {document}"), state })
     }
 
-    fn describe(moment: &Moment<Engine>) -> String {
-        let engine = moment.after;
+    fn describe(&self, _at: Micros) -> String {
+        let engine = self.shown();
         let doing = match &engine.focus {
             Focus::Shop(lookup) => return shop::describe(engine.settings.show, lookup.as_ref()),
             Focus::Scan(scan) => format!("A scan for {}: {}", scan.word, scan.progress()),

@@ -1,12 +1,12 @@
 //! Nearest neighbours against the answers of Faiss, and dragging the query.
 
 use super::runs;
-use explainer::{Drawn, Gesture, SettingsSchema, Strokes, View};
+use explainer::{Drawn, Gesture, SettingsSchema, Simulation, Strokes, View};
 use search::engine::Engine;
 use search::model::{Probes, VectorIndex};
 use search::picture::Dragging;
 use search::settings::{Action, Settings, Show};
-use steps::{Simulation, World};
+use steps::World;
 use testkit::Json;
 
 #[test]
@@ -60,9 +60,8 @@ fn neighbours_are_the_recorded_ones() {
 
 #[test]
 fn the_query_is_dragged_only_on_a_map_and_stays_on_it() {
-    let world = |show| {
-        World::new(Engine::new(&Settings { show, ..Settings::new() }, 1, &Default::default()))
-    };
+    let world =
+        |show| World::<Engine>::new(&Settings { show, ..Settings::new() }, 1, &Default::default());
     let view = View::sized(800.0, 500.0);
     let middle = (400.0, 250.0);
     assert_eq!(Dragging.gesture(&world(Show::Documents), 0, &view, middle), None);

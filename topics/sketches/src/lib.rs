@@ -14,13 +14,15 @@ pub mod truth;
 mod words;
 
 use experiment::Experiment;
-use explainer::{Meta, Related, Source};
+use explainer::{Explainer, Meta, Related, Source};
+use settings::Settings;
 use sim::SECOND;
-use steps::Structure;
 
-explainer::register!(steps::World<Experiment>, listing::LISTING);
+explainer::register!(World, listing::LISTING);
 
-impl Structure for Experiment {
+pub type World = steps::World<Experiment>;
+
+impl Explainer<Settings> for World {
     const META: Meta = Meta {
         slug: "sketches",
         title: "Bloom filters and sketches",

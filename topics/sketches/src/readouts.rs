@@ -1,15 +1,13 @@
 //! The readouts and checks.
 
-use crate::experiment::Invariant;
-use crate::experiment::{Experiment, Phase, Verb, top_items_right};
+use crate::World;
+use crate::experiment::{Invariant, Phase, Verb, top_items_right};
 use crate::model::Summary;
-use crate::settings::Method;
-use explainer::report::Claim;
+use crate::settings::{Method, Settings};
 use explainer::words::bytes_and_unit;
-use explainer::{Ranked, Readout};
-use steps::{Moment, Readouts};
+use explainer::{Check, Ranked, Readout, Readouts};
 
-impl Readouts for Experiment {
+impl Readouts<Settings> for World {
     const RANKING: &'static [Ranked] = &[
         Ranked::lower_is_better("false-positives", "final false positives"),
         Ranked::lower_is_better("relative-error", "final relative error"),
@@ -22,9 +20,8 @@ impl Readouts for Experiment {
         Ranked::neutral("items", "items at the end"),
     ];
 
-    const CHECKS: &'static [Claim] = Invariant::CLAIMS;
-
-    fn readouts(moment: &Moment<Self>) -> Vec<Readout> {
+    fn readouts(&self) -> Vec<Readout> {
+        let moment = &self.moment();
         let experiment = moment.after;
         let focus = moment.step().and_then(|step| step.detail.as_ref());
         let summary = &*experiment.summary;
@@ -113,10 +110,11 @@ impl Readouts for Experiment {
         readouts
     }
 
-    fn checks(&self) -> &'static [Claim] {
-        match self.settings.method {
-            Method::Bloom | Method::Counting if self.settings.wanted_error().is_some() => {
-                Self::CHECKS
+    fn checks(&self) -> Vec<Check> {
+        let experiment = self.shown();
+        self.violations.checks(match experiment.settings.method {
+            Method::Bloom | Method::Counting if experiment.settings.wanted_error().is_some() => {
+                Invariant::CLAIMS
             }
             Method::Bloom | Method::Counting => {
                 const { &[Invariant::NeverForgets.claim(), Invariant::NeverInvents.claim()] }
@@ -125,7 +123,7 @@ impl Readouts for Experiment {
                 const { &[Invariant::WithinBound.claim()] }
             }
             Method::Frugal | Method::List => &[],
-        }
+        })
     }
 }
 

@@ -1,10 +1,11 @@
 //! The things that the reader can follow, and the picture in words.
 
-use crate::experiment::{Experiment, items, size_in_words};
-use crate::picture;
+use crate::experiment::{items, size_in_words};
+use crate::{Settings, World, picture};
 use draw::scene::Subject;
 use explainer::settings::Choice;
-use steps::{Moment, SubjectInfo, Subjects};
+use explainer::{SubjectInfo, Subjects};
+use sim::Micros;
 
 explainer::subject_kinds! {
     pub enum SubjectKind {
@@ -14,7 +15,7 @@ explainer::subject_kinds! {
     }
 }
 
-impl Subjects for Experiment {
+impl Subjects<Settings> for World {
     const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
@@ -22,20 +23,22 @@ impl Subjects for Experiment {
     }
 
     fn subject_info(&self, subject: Subject) -> Option<SubjectInfo> {
+        let experiment = self.shown();
         let (name, state) = if subject == picture::STREAM {
-            ("The stream", format!("{} still to come", items(self.length() - self.truth.fed)))
+            let left = experiment.length() - experiment.truth.fed;
+            ("The stream", format!("{} still to come", items(left)))
         } else if subject == picture::CELLS {
-            (self.settings.method.label(), size_in_words(&self.summary))
+            (experiment.settings.method.label(), size_in_words(&experiment.summary))
         } else if subject == picture::GAUGE {
-            ("The error", self.state_in_words().trim_end_matches('.').into())
+            ("The error", experiment.state_in_words().trim_end_matches('.').into())
         } else {
             return None;
         };
         Some(SubjectInfo { name: name.into(), state })
     }
 
-    fn describe(moment: &Moment<Self>) -> String {
-        let experiment = moment.after;
+    fn describe(&self, _at: Micros) -> String {
+        let experiment = self.shown();
         let name = experiment.settings.method.label();
         let size = size_in_words(&experiment.summary);
         format!(

@@ -12,14 +12,16 @@ pub mod settings;
 mod site;
 mod subjects;
 
-use explainer::{Diagram, Meta, RelatedLink, Source};
+use explainer::{Diagram, Explainer, Meta, RelatedLink, Source};
+use settings::Settings;
 use sim::SECOND;
 use site::Site;
-use steps::Structure;
 
-explainer::register!(steps::World<Site>, listing::LISTING);
+explainer::register!(World, listing::LISTING);
 
-impl Structure for Site {
+pub type World = steps::World<Site>;
+
+impl Explainer<Settings> for World {
     const META: Meta = Meta {
         slug: "url-shortener",
         title: "URL shortener",
@@ -57,14 +59,12 @@ impl Structure for Site {
         agreement: include_str!("../agreement.txt"),
         corrections: &[],
     };
-    const DIAGRAM: Option<&'static dyn Diagram<steps::World<Site>>> =
-        Some(&blueprint::PlanPicture(|world: &steps::World<Site>, _| {
-            picture::plan::plan(world.shown())
-        }));
+    const DIAGRAM: Option<&'static dyn Diagram<Self>> =
+        Some(&blueprint::PlanPicture(|world: &World, _| picture::plan::plan(world.shown())));
 
     fn related(&self) -> Vec<RelatedLink> {
         let link = |text: &str, to: &str| RelatedLink::Link(text.into(), to.into());
-        let mut links = picture::plan::plan(self).links();
+        let mut links = picture::plan::plan(self.shown()).links();
         links.extend([
             link("Change this design and load-test it", "#/design?example=url-shortener&play=1"),
             link("Splitting the table over many servers", "#/sharding?lesson=split.1"),

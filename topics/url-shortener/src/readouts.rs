@@ -4,11 +4,10 @@
 use crate::model::base62::keys_of_length;
 use crate::model::{Scheme, State};
 use crate::picture::plan::ESTIMATE;
-use crate::site::Invariant;
-use crate::site::{Outcome, Page, Site, Stage, USERS};
+use crate::site::{Invariant, Outcome, Page, Site, Stage, USERS};
+use crate::{Settings, World};
 use explainer::report::Claim;
-use explainer::{Ranked, Readout};
-use steps::{Moment, Readouts};
+use explainer::{Check, Ranked, Readout, Readouts};
 use unique_ids::birthday;
 
 const SAME_PAGE: Claim = Invariant::SamePage.claim();
@@ -17,7 +16,7 @@ const COUNTED: Claim = Invariant::Counted.claim();
 const AVAILABLE: Claim = Invariant::Available.claim();
 const UNGUESSED: Claim = Invariant::Unguessed.claim();
 
-impl Readouts for Site {
+impl Readouts<Settings> for World {
     const RANKING: &'static [Ranked] = &[
         Ranked::lower_is_better("failed", "failed clicks"),
         Ranked::lower_is_better("load", "final reads a second"),
@@ -31,10 +30,8 @@ impl Readouts for Site {
         Ranked::lower_is_better("lookups", "lookups before writes"),
     ];
 
-    const CHECKS: &'static [Claim] = &[SAME_PAGE, GONE, COUNTED, AVAILABLE, UNGUESSED];
-
-    fn readouts(moment: &Moment<Site>) -> Vec<Readout> {
-        let site = moment.after;
+    fn readouts(&self) -> Vec<Readout> {
+        let site = self.shown();
         let table = site.service.table();
         let tally = site.service.tally;
         let length = site.link.key.text().len();
@@ -125,13 +122,14 @@ impl Readouts for Site {
     }
 
     /// Load and guessing are checked only once they have been tried.
-    fn checks(&self) -> &'static [Claim] {
-        match (self.has_had_crowd, self.has_had_guesser) {
+    fn checks(&self) -> Vec<Check> {
+        let site = self.shown();
+        self.violations.checks(match (site.has_had_crowd, site.has_had_guesser) {
             (false, false) => &[SAME_PAGE, GONE, COUNTED],
             (true, false) => &[SAME_PAGE, GONE, COUNTED, AVAILABLE],
             (false, true) => &[SAME_PAGE, GONE, COUNTED, UNGUESSED],
-            (true, true) => Self::CHECKS,
-        }
+            (true, true) => &[SAME_PAGE, GONE, COUNTED, AVAILABLE, UNGUESSED],
+        })
     }
 }
 

@@ -1,10 +1,12 @@
 //! What the reader can select in the picture, with names and states, and text for screen readers.
 
 use crate::model::{Guard, Scheme, State};
-use crate::site::{Page, Site, Stage, USERS, abbreviate};
+use crate::site::{Page, Stage, USERS, abbreviate};
+use crate::{Settings, World};
 use draw::scene::Subject;
 use explainer::words::count;
-use steps::{Moment, SubjectInfo, Subjects};
+use explainer::{SubjectInfo, Subjects};
+use sim::Micros;
 
 explainer::subject_kinds! {
     pub enum SubjectKind {
@@ -21,12 +23,12 @@ explainer::subject_kinds! {
     }
 }
 
-impl Subjects for Site {
+impl Subjects<Settings> for World {
     const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
         let mut subjects = vec![LINK, DATABASE];
-        match &self.stage {
+        match &self.shown().stage {
             Stage::Making(_) => subjects.extend([SOURCE, WHEELS]),
             Stage::Naming(naming) => subjects.extend(naming.users.clone().map(user)),
             Stage::Following(_) => subjects.extend([user(0), user(1), SERVER]),
@@ -37,34 +39,35 @@ impl Subjects for Site {
     }
 
     fn subject_info(&self, subject: Subject) -> Option<SubjectInfo> {
-        let table = self.service.table();
-        let settings = &self.settings;
+        let site = self.shown();
+        let table = site.service.table();
+        let settings = &site.settings;
         let (name, state) = match subject {
             DATABASE => ("The database", count(table.count(State::Stored), "link")),
-            LINK if self.stored_link().is_live(self.now) => {
-                ("A’s link", format!("leads to {}", abbreviate(&self.link.address)))
+            LINK if site.stored_link().is_live(site.now) => {
+                ("A’s link", format!("leads to {}", abbreviate(&site.link.address)))
             }
             LINK => ("A’s link", "has ended".into()),
             SERVER => ("The server", format!("answers with {}", settings.redirect().status)),
             CACHE if settings.cache > 0 => {
-                ("The cache", count(self.service.cached().len(), "link"))
+                ("The cache", count(site.service.cached().len(), "link"))
             }
             SOURCE => match settings.scheme {
                 Scheme::Counter => ("The counter", "gives each number once".into()),
                 Scheme::Hash => ("The hash", format!("cut to {} characters", settings.length)),
-                Scheme::Stock => ("The key pool", count(self.service.maker().stock().len(), "key")),
+                Scheme::Stock => ("The key pool", count(site.service.maker().stock().len(), "key")),
             },
-            WHEELS => ("The key", self.link.key.text().into()),
+            WHEELS => ("The key", site.link.key.text().into()),
             FILTER if settings.guard == Guard::Filter => {
-                ("The Bloom filter", count(self.service.filter().ones() as usize, "set bit"))
+                ("The Bloom filter", count(site.service.filter().ones() as usize, "set bit"))
             }
             SQUARE => {
                 ("A square of keys", "3,844 keys that differ in their last two characters".into())
             }
-            CROWD => ("The visitors of A’s link", count(self.clicks as usize, "click")),
+            CROWD => ("The visitors of A’s link", count(site.clicks as usize, "click")),
             Subject { id, .. } if SubjectKind::User.includes(subject) => {
                 let index = (id as usize).checked_sub(1)?;
-                let state = match &self.tabs.get(index)?.page {
+                let state = match &site.tabs.get(index)?.page {
                     Page::Blank => "has opened no page".into(),
                     Page::Loading => "waits for a page".into(),
                     Page::NotFound => "sees a 404".into(),
@@ -79,8 +82,8 @@ impl Subjects for Site {
         Some(SubjectInfo { name: name.into(), state })
     }
 
-    fn describe(moment: &Moment<Site>) -> String {
-        let site = moment.after;
+    fn describe(&self, _at: Micros) -> String {
+        let site = self.shown();
         let stage = match &site.stage {
             Stage::Making(_) => "A URL gets its key, on wheels of 62 characters.",
             Stage::Naming(_) => "Requests for an alias go to the database, one below the other.",

@@ -7,7 +7,6 @@
 //! so one that is refused changes nothing. Operations never overlap: a new one skips the rest of
 //! the animation before it.
 
-mod adapter;
 mod glide;
 mod moment;
 mod story;
@@ -19,5 +18,5 @@ mod world;
 pub use glide::{Glide, Gliding, Layout};
 pub use moment::{Cost, Moment};
 pub use story::{STEP, Step, Story, Touch};
-pub use structure::{Actions, Drawing, Readouts, Simulation, Structure, SubjectInfo, Subjects};
+pub use structure::Structure;
 pub use world::World;

@@ -4,7 +4,7 @@
 //! have been played so far.
 
 use crate::story::RecordedStep;
-use crate::{Glide, Layout, Simulation, Step, Story, Touch};
+use crate::{Glide, Layout, Step, Story, Structure, Touch};
 use draw::motion::{between, ease};
 use sim::Micros;
 
@@ -13,7 +13,7 @@ use sim::Micros;
 const MOVING_SHARE: f32 = 0.7;
 
 /// A moment in a story. When the story is over, its last step stays, with its trail.
-pub struct Moment<'a, S: Simulation> {
+pub struct Moment<'a, S: Structure> {
     pub before: &'a S,
     /// The structure as the playing step leaves it.
     pub after: &'a S,
@@ -33,7 +33,7 @@ pub struct Cost {
     pub written: u32,
 }
 
-impl<'a, S: Simulation> Moment<'a, S> {
+impl<'a, S: Structure> Moment<'a, S> {
     pub(crate) fn new(story: &'a Story<S>, steps_begun: usize, now: Micros) -> Self {
         let begun = story.steps.get(..steps_begun).unwrap_or_default();
         let step_ends = story.steps.get(steps_begun).map_or(story.ends, |next| next.begins);
@@ -47,7 +47,7 @@ impl<'a, S: Simulation> Moment<'a, S> {
         }
     }
 
-    /// The reader's operation that the story belongs to. `None` for `Simulation::work`.
+    /// The reader's operation that the story belongs to. `None` for `Structure::work`.
     pub fn operation(&self) -> Option<&'a S::Operation> {
         self.story.operation.as_ref()
     }

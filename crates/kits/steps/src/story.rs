@@ -1,6 +1,6 @@
 //! An operation as a list of steps, each with the state of the structure after it.
 
-use crate::Simulation;
+use crate::Structure;
 use derive_where::derive_where;
 use draw::scene::Subject;
 use explainer::report::Claim;
@@ -80,7 +80,7 @@ impl<Detail> Step<Detail> {
 }
 
 /// A step in its place in a story.
-pub(crate) struct RecordedStep<S: Simulation> {
+pub(crate) struct RecordedStep<S: Structure> {
     pub step: Step<S::Detail>,
     pub begins: Micros,
     pub after: Rc<S>,
@@ -88,8 +88,8 @@ pub(crate) struct RecordedStep<S: Simulation> {
     pub broken: Vec<(Claim, String)>,
 }
 
-/// The steps of one operation, or of one piece of `Simulation::work`.
-pub struct Story<S: Simulation> {
+/// The steps of one operation, or of one piece of `Structure::work`.
+pub struct Story<S: Structure> {
     pub(crate) operation: Option<S::Operation>,
     pub(crate) before: Rc<S>,
     pub(crate) steps: Vec<RecordedStep<S>>,
@@ -98,7 +98,7 @@ pub struct Story<S: Simulation> {
     broken: Vec<(Claim, String)>,
 }
 
-impl<S: Simulation> Story<S> {
+impl<S: Structure> Story<S> {
     pub(crate) fn new(operation: Option<S::Operation>, before: Rc<S>, begins: Micros) -> Story<S> {
         Story { operation, before, steps: Vec::new(), ends: begins, broken: Vec::new() }
     }

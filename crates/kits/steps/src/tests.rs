@@ -1,11 +1,8 @@
 //! The kit, tried on a counter that counts up one step at a time, and runs down by itself.
 
 use crate::*;
-use draw::scene::{Scene, Subject};
 use explainer::report::Claim;
-use explainer::{
-    ActionButton, Kind, Meta, Readout, Readouts as _, SettingRules, Simulation as _, Verdict, View,
-};
+use explainer::{Kind, SettingRules, Simulation, Verdict};
 use sim::{SECOND, digest};
 use sketch::Area;
 
@@ -33,22 +30,6 @@ struct Counter {
 }
 
 impl Structure for Counter {
-    const META: Meta = Meta {
-        slug: "counter",
-        title: "Counter",
-        question: "",
-        claim: "",
-        pace: SECOND,
-        first: "",
-        opening: "",
-        sources: &[],
-        simplified: &[],
-        agreement: "",
-        corrections: &[],
-    };
-}
-
-impl Simulation for Counter {
     type Settings = Settings;
     type Operation = Add;
     type Detail = ();
@@ -70,7 +51,7 @@ impl Simulation for Counter {
     }
 }
 
-impl Actions for Counter {
+impl Counter {
     fn perform(&mut self, Add(amount): &Add, story: &mut Story<Self>) -> Result<(), String> {
         for _ in 0..*amount {
             self.count += 1;
@@ -81,51 +62,11 @@ impl Actions for Counter {
         }
         if self.count > 9 { Err("too many".into()) } else { Ok(()) }
     }
-
-    fn action_buttons(&self) -> Vec<ActionButton<Add>> {
-        Vec::new()
-    }
-}
-
-impl Drawing for Counter {
-    type ViewCache = ();
-
-    fn scene(_moment: &Moment<Self>, view: &View, _view_cache: &mut ()) -> Scene {
-        sketch::Sketch::new(view).finish()
-    }
-}
-
-impl Readouts for Counter {
-    const CHECKS: &'static [Claim] = &[SMALL];
-
-    fn readouts(_moment: &Moment<Self>) -> Vec<Readout> {
-        Vec::new()
-    }
-
-    fn checks(&self) -> &'static [Claim] {
-        if self.count > 0 { Self::CHECKS } else { &[] }
-    }
-}
-
-impl Subjects for Counter {
-    const KINDS: &'static [&'static str] = &[];
-
-    fn followable(&self) -> Vec<Subject> {
-        Vec::new()
-    }
-
-    fn subject_info(&self, _subject: Subject) -> Option<SubjectInfo> {
-        None
-    }
-
-    fn describe(_moment: &Moment<Self>) -> String {
-        String::new()
-    }
 }
 
 fn counting(amount: u32, floor: u32) -> World<Counter> {
-    let mut world = World::new(Counter { count: 0, floor });
-    world.perform(&Add(amount)).unwrap();
+    let mut world = World::new(&Settings { floor }, 0, &());
+    world.apply(&Add(amount), Counter::perform).unwrap();
     world
 }
 
@@ -148,33 +89,31 @@ fn a_moment_lies_between_two_states() {
 fn a_check_breaks_when_its_step_begins() {
     let mut world = counting(4, 9);
     world.advance(2 * STEP - 1);
-    assert_eq!(world.checks()[0].verdict, Verdict::Holds);
+    assert_eq!(world.violations.checks(&[SMALL])[0].verdict, Verdict::Holds);
     world.advance(9 * STEP);
-    assert_eq!(world.checks()[0].verdict, Verdict::Broken(2 * STEP, "It is 3.".into()));
-}
-
-#[test]
-fn a_check_is_listed_only_while_it_applies() {
-    let mut world = counting(1, 0);
-    assert_eq!(world.checks().len(), 1);
-    world.advance(9 * STEP);
-    assert!(world.checks().is_empty());
+    assert_eq!(
+        world.violations.checks(&[SMALL])[0].verdict,
+        Verdict::Broken(2 * STEP, "It is 3.".into())
+    );
 }
 
 #[test]
 fn an_operation_ends_the_story_before_it() {
     let mut world = counting(3, 9);
     world.advance(10);
-    world.perform(&Add(1)).unwrap();
+    world.apply(&Add(1), Counter::perform).unwrap();
     assert_eq!(captions(&world), [(0, "start"), (0, "1"), (10, "2"), (10, "3"), (10, "4")]);
-    assert_eq!(world.checks()[0].verdict, Verdict::Broken(10, "It is 3.".into()));
+    assert_eq!(
+        world.violations.checks(&[SMALL])[0].verdict,
+        Verdict::Broken(10, "It is 3.".into())
+    );
 }
 
 #[test]
 fn a_refused_operation_changes_nothing() {
     let mut world = counting(2, 9);
     let before = digest(&world);
-    assert_eq!(world.perform(&Add(8)), Err("too many".into()));
+    assert_eq!(world.apply(&Add(8), Counter::perform), Err("too many".into()));
     assert_eq!(digest(&world), before);
 }
 

@@ -3,8 +3,8 @@
 
 use crate::{Moment, Story, Structure};
 use explainer::report::Violations;
-use explainer::{Event, Tone};
-use sim::Micros;
+use explainer::{Event, Simulation, Tone};
+use sim::{Micros, SECOND};
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
@@ -14,15 +14,21 @@ pub struct World<S: Structure> {
     story: Rc<Story<S>>,
     /// How many of its steps have begun.
     begun: usize,
-    /// Whether `Simulation::work` had nothing to do after this story.
+    /// Whether `Structure::work` had nothing to do after this story.
     is_resting: bool,
     now: Micros,
-    pub(crate) events: Rc<Vec<Event>>,
-    pub(crate) violations: Violations,
+    events: Rc<Vec<Event>>,
+    pub violations: Violations,
 }
 
-impl<S: Structure> World<S> {
-    pub fn new(structure: S) -> World<S> {
+impl<S: Structure> Simulation for World<S> {
+    type Settings = S::Settings;
+    type Action = S::Operation;
+    type Data = S::Data;
+    const LATEST: Micros = 3_600 * SECOND;
+
+    fn new(settings: &S::Settings, seed: u64, data: &S::Data) -> World<S> {
+        let structure = S::new(settings, seed, data);
         let (head, text) = structure.introduction();
         World {
             story: Rc::new(Story::new(None, Rc::new(structure), 0)),
@@ -34,35 +40,7 @@ impl<S: Structure> World<S> {
         }
     }
 
-    /// The structure as the playing step leaves it.
-    pub fn shown(&self) -> &S {
-        self.story.state_after(self.begun)
-    }
-
-    /// The structure after the playing story, on which the next operation works.
-    pub fn latest(&self) -> &S {
-        self.story.end()
-    }
-
-    pub fn moment(&self) -> Moment<'_, S> {
-        Moment::new(&self.story, self.begun, self.now)
-    }
-
-    /// Performs an operation. The story before it ends at once, so that the reader never waits for
-    /// an answer.
-    pub fn perform(&mut self, operation: &S::Operation) -> Result<(), String> {
-        let mut story = Story::new(Some(operation.clone()), self.story.end().clone(), self.now);
-        let mut structure = self.latest().clone();
-        structure.perform(operation, &mut story)?;
-        while self.begun < self.story.steps.len() {
-            self.begin_step(self.now);
-        }
-        self.play(story, structure);
-        self.begin_steps_until(self.now);
-        Ok(())
-    }
-
-    pub fn advance(&mut self, to: Micros) {
+    fn advance(&mut self, to: Micros) {
         self.begin_steps_until(to);
         // Work begins only after the story's last moment, at which a lesson may stop or an
         // operation may come.
@@ -74,16 +52,19 @@ impl<S: Structure> World<S> {
     }
 
     /// The moment at which the playing story and the work after it will have ended.
-    pub fn settled(&self) -> Micros {
+    fn settled(&self) -> Micros {
         self.story.ends.saturating_add(if self.is_resting { 0 } else { self.latest().work_left() })
     }
 
-    pub(crate) fn is_resting(&self) -> bool {
+    fn events(&self) -> &[Event] {
+        &self.events
+    }
+
+    fn is_resting(&self) -> bool {
         self.is_resting
     }
 
-    /// Estimates the bytes that this world does not share with an earlier one.
-    pub(crate) fn bytes(&self, earlier: &World<S>) -> usize {
+    fn bytes(&self, earlier: &World<S>) -> usize {
         let events = if Rc::ptr_eq(&self.events, &earlier.events) {
             0
         } else {
@@ -95,6 +76,41 @@ impl<S: Structure> World<S> {
         let state = |steps: usize| self.story.state_after(steps);
         let steps = (0..self.story.steps.len()).map(|index| state(index + 1).bytes(state(index)));
         steps.fold(events.saturating_add(state(0).bytes(earlier.latest())), usize::saturating_add)
+    }
+}
+
+impl<S: Structure> World<S> {
+    /// The structure as the playing step leaves it.
+    pub fn shown(&self) -> &S {
+        self.story.state_after(self.begun)
+    }
+
+    /// The structure after the playing story, on which the next operation works. The buttons
+    /// and text fields are about this state.
+    pub fn latest(&self) -> &S {
+        self.story.end()
+    }
+
+    pub fn moment(&self) -> Moment<'_, S> {
+        Moment::new(&self.story, self.begun, self.now)
+    }
+
+    /// For `Actions::act`. `perform` runs the whole operation and records its steps, or says why it
+    /// is impossible. The story before it ends at once, so that the reader never waits.
+    pub fn apply(
+        &mut self,
+        operation: &S::Operation,
+        perform: impl FnOnce(&mut S, &S::Operation, &mut Story<S>) -> Result<(), String>,
+    ) -> Result<(), String> {
+        let mut story = Story::new(Some(operation.clone()), self.story.end().clone(), self.now);
+        let mut structure = self.latest().clone();
+        perform(&mut structure, operation, &mut story)?;
+        while self.begun < self.story.steps.len() {
+            self.begin_step(self.now);
+        }
+        self.play(story, structure);
+        self.begin_steps_until(self.now);
+        Ok(())
     }
 
     fn work(&mut self) {

@@ -19,7 +19,7 @@ use derive_where::derive_where;
 use explainer::Tone;
 use explainer::settings::Choice;
 use sim::{Micros, SECOND};
-use steps::{Simulation, Step, Story, Touch};
+use steps::{Step, Story, Structure, Touch};
 
 /// The simulated time that one minute of the tokens case takes.
 const MINUTE: Micros = SECOND / 2;
@@ -51,7 +51,7 @@ pub struct Demo {
     pub has_begun: bool,
 }
 
-impl Simulation for Demo {
+impl Structure for Demo {
     type Settings = Settings;
     type Operation = Action;
     type Detail = ();

@@ -14,12 +14,13 @@ mod versions;
 
 pub use timeline::Markers;
 
-use crate::cases::{Case, Demo};
-use crate::settings::Action;
+use crate::World;
+use crate::cases::Case;
+use crate::settings::{Action, Settings};
 use draw::scene::Scene;
-use explainer::{ActionButton, Part, View};
+use explainer::{ActionButton, Drawing, Part, View};
+use sim::Micros;
 use sketch::{Area, Place, Sketch, Text, Track};
-use steps::{Actions, Drawing, Moment};
 
 /// What every picture needs besides the state of its case.
 struct Frame<'a> {
@@ -48,16 +49,16 @@ explainer::parts! {
     }
 }
 
-impl Drawing for Demo {
+impl Drawing<Settings> for World {
     type ViewCache = ();
     const PARTS: &'static [Part] = Extra::PARTS;
 
-    fn scene(moment: &Moment<Self>, view: &View, _view_cache: &mut ()) -> Scene {
+    fn scene(&self, _at: Micros, view: &View, _view_cache: &mut ()) -> Scene {
+        let moment = &self.moment();
         let demo = moment.after;
         let motion = moment.motion();
         let arrived = if motion < 1.0 { &moment.before.case } else { &demo.case };
-        let frame =
-            Frame { settings: &demo.settings, motion, arrived, buttons: demo.action_buttons() };
+        let frame = Frame { settings: &demo.settings, motion, arrived, buttons: demo.buttons() };
 
         let mut sketch = Sketch::new(view);
         let note_has_line = matches!(demo.case, Case::Jwt(_) | Case::Screen(_) | Case::Retry(_));

@@ -11,12 +11,13 @@ mod trie_layout;
 mod whole_trie;
 
 use crate::service::{Service, Stage};
+use crate::{Settings, World};
 use draw::scene::{Scene, Token};
 use explainer::words::shortened;
-use explainer::{Part, View};
+use explainer::{Drawing, Part, View};
+use sim::Micros;
 
 use sketch::{Area, Em, Place, Point, Size, Sketch, Text, Track};
-use steps::{Drawing, Moment};
 
 const WALKED: Token = Token::Blue;
 const SEARCHED: Token = Token::Orange;
@@ -70,11 +71,12 @@ explainer::parts! {
     }
 }
 
-impl Drawing for Service {
+impl Drawing<Settings> for World {
     type ViewCache = ();
     const PARTS: &'static [Part] = Extra::PARTS;
 
-    fn scene(moment: &Moment<Service>, view: &View, _view_cache: &mut ()) -> Scene {
+    fn scene(&self, _at: Micros, view: &View, _view_cache: &mut ()) -> Scene {
+        let moment = &self.moment();
         let mut sketch = Sketch::new(view);
         let service = moment.after;
         let zoom = Zoom::of(view);

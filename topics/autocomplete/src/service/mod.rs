@@ -20,7 +20,7 @@ use sim::{Micros, SECOND};
 use std::hash::{Hash, Hasher};
 use std::ops::Deref;
 use std::rc::Rc;
-use steps::{Simulation, Step, Story, Touch};
+use steps::{Step, Story, Structure, Touch};
 
 explainer::checks! {
     pub enum Invariant {
@@ -120,7 +120,7 @@ fn free_step(detail: Detail) -> Step<Detail> {
     Step::new(Touch::Compared, detail).times(0)
 }
 
-impl Simulation for Service {
+impl Structure for Service {
     type Settings = Settings;
     type Operation = Action;
     type Detail = Detail;

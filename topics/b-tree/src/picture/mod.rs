@@ -12,12 +12,13 @@ mod strip;
 
 use crate::database::Database;
 use crate::store::{Rival, Store};
-use crate::subjects;
+use crate::{Settings, World, subjects};
 use draw::scene::{Ink, Scene, Token};
-use explainer::{Part, View};
+use explainer::{Drawing, Part, View};
+use sim::Micros;
 use sketch::sizes::HAIRLINE;
 use sketch::{Area, Em, Path, Sketch, Style, Text, Track};
-use steps::{Drawing, Moment};
+use steps::Moment;
 
 /// The colours of what an operation reads, of what it changes, and of the pages in the cache.
 const READ: Token = Token::Blue;
@@ -46,11 +47,12 @@ explainer::parts! {
     }
 }
 
-impl Drawing for Database {
+impl Drawing<Settings> for World {
     type ViewCache = ();
     const PARTS: &'static [Part] = Extra::PARTS;
 
-    fn scene(moment: &Moment<Database>, view: &View, _view_cache: &mut ()) -> Scene {
+    fn scene(&self, _at: Micros, view: &View, _view_cache: &mut ()) -> Scene {
+        let moment = &self.moment();
         let mut sketch = Sketch::new(view);
         match moment.after {
             Database::Tree(store) => draw_trees(&mut sketch, store, moment, view),

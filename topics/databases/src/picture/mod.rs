@@ -20,14 +20,15 @@ mod workload;
 use crate::import::Mix;
 use crate::model::{Layout, Operation};
 use crate::stores::{Activity, Stores};
-use crate::subjects;
+use crate::{Settings, World, subjects};
 use cells::Painter;
 use direction::Direction;
 use draw::scene::{Scene, Token};
 use explainer::words::number;
-use explainer::{Part, Parts, View};
+use explainer::{Drawing, Part, Parts, View};
+use sim::Micros;
 use sketch::{Area, Em, Place, Size, Sketch, Text, Track};
-use steps::{Drawing, Moment};
+use steps::Moment;
 use strip::Strip;
 
 const MIN_PAGE_HEIGHT: Em = Em(1.5);
@@ -49,11 +50,12 @@ explainer::parts! {
     }
 }
 
-impl Drawing for Stores {
+impl Drawing<Settings> for World {
     type ViewCache = ();
     const PARTS: &'static [Part] = Extra::PARTS;
 
-    fn scene(moment: &Moment<Stores>, view: &View, _view_cache: &mut ()) -> Scene {
+    fn scene(&self, _at: Micros, view: &View, _view_cache: &mut ()) -> Scene {
+        let moment = &self.moment();
         let mut sketch = Sketch::new(view);
         let stores = moment.after;
         let stage = sketch.stage();

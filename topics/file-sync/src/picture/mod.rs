@@ -8,12 +8,13 @@ mod pieces;
 pub mod plan;
 mod text;
 
-use crate::run::{Run, State};
-use crate::settings::Stage;
+use crate::World;
+use crate::run::State;
+use crate::settings::{Settings, Stage};
 use draw::scene::Scene;
-use explainer::{Part, View};
+use explainer::{Drawing, Part, View};
+use sim::Micros;
 use sketch::{Area, Place, Size, Sketch, Text, Track};
-use steps::{Drawing, Moment};
 
 explainer::parts! {
     pub enum Extra {
@@ -28,11 +29,12 @@ explainer::parts! {
     }
 }
 
-impl Drawing for Run {
+impl Drawing<Settings> for World {
     type ViewCache = ();
     const PARTS: &'static [Part] = Extra::PARTS;
 
-    fn scene(moment: &Moment<Run>, view: &View, _view_cache: &mut ()) -> Scene {
+    fn scene(&self, _at: Micros, view: &View, _view_cache: &mut ()) -> Scene {
+        let moment = &self.moment();
         let mut sketch = Sketch::new(view);
         let run = moment.after;
         let motion = moment.motion();
@@ -63,6 +65,11 @@ impl Drawing for Run {
         }
         sketch.label(Text::note(&run.note), Place::inside(note));
         sketch.finish()
+    }
+
+    /// The second picture may move while the structure rests.
+    fn still_until(&self, at: Micros) -> Micros {
+        at
     }
 }
 

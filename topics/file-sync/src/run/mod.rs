@@ -15,7 +15,7 @@ use devices::Devices;
 use explainer::Tone;
 use large::Large;
 use sim::Micros;
-use steps::{Simulation, Step, Story, Touch};
+use steps::{Step, Story, Structure, Touch};
 use text::Editor;
 
 #[derive(Clone)]
@@ -36,7 +36,7 @@ pub enum State {
     Accounts(Accounts),
 }
 
-impl Simulation for Run {
+impl Structure for Run {
     type Settings = Settings;
     type Operation = Action;
     type Detail = ();

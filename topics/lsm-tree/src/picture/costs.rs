@@ -9,7 +9,7 @@ use explainer::View;
 use sim::{SECOND, decimal};
 use sketch::sizes::HAIRLINE;
 use sketch::{Area, Em, Place, Series, Style, Text, TimeChart, Track};
-use steps::Simulation;
+use steps::Structure;
 
 const MOST_POINTS: usize = 600;
 /// The blocks of a factor have room for at least this many.

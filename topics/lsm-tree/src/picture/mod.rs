@@ -13,19 +13,20 @@ mod reads;
 mod sizes;
 mod tables;
 
-use crate::settings::Action;
+use crate::World;
+use crate::settings::{Action, Settings};
 use crate::store::{Detail, Store};
-use crate::subjects::SubjectKind;
-use crate::subjects::{MOST_TOUCHABLE_KEYS, key_subject};
+use crate::subjects::{MOST_TOUCHABLE_KEYS, SubjectKind, key_subject};
 use bands::{Bands, Focus};
 pub use dragging::DraggedGet;
 use draw::scene::{Ink, Scene, Token};
-use explainer::{Part, Parts, View};
+use explainer::{Drawing, Part, Parts, View};
 use layout::{Group, KeyScale, Shelves, shelves, short};
 use marks::{Marks, Status};
+use sim::Micros;
 use sketch::sizes::{HAIRLINE, LINE_HEIGHT, THIN};
 use sketch::{Area, Em, Key, Path, Place, Point, Sketch, Style, Text, WIRE};
-use steps::{Drawing, Glide, Moment};
+use steps::{Glide, Moment};
 
 /// The share of a step's motion after which a write or a get has arrived.
 const ARRIVED: f32 = 0.9;
@@ -192,11 +193,12 @@ explainer::parts! {
     }
 }
 
-impl Drawing for Store {
+impl Drawing<Settings> for World {
     type ViewCache = ();
     const PARTS: &'static [Part] = Extra::PARTS;
 
-    fn scene(moment: &Moment<Store>, view: &View, _view_cache: &mut ()) -> Scene {
+    fn scene(&self, _at: Micros, view: &View, _view_cache: &mut ()) -> Scene {
+        let moment = &self.moment();
         let sketch = Sketch::new(view);
         let store = moment.after;
         let em = sketch.em;

@@ -15,7 +15,7 @@ use explainer::words::count;
 use latest_writes::LatestWrites;
 use sim::{CowVec, MS, Micros};
 use std::rc::Rc;
-use steps::{Simulation, Step, Story};
+use steps::{Step, Story, Structure};
 use storage::lsm::strategy::Reason;
 use storage::lsm::{Compaction, Entry, Lookup, Lsm, Scan};
 use storage::workload::{OwnOperations, Workload};
@@ -179,7 +179,7 @@ impl Pace {
     }
 }
 
-impl Simulation for Store {
+impl Structure for Store {
     type Settings = Settings;
     type Operation = Action;
     type Detail = Detail;

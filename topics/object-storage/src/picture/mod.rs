@@ -11,13 +11,14 @@ mod signed_link;
 mod sum;
 mod upload;
 
-use crate::settings::Stage;
+use crate::World;
+use crate::settings::{Settings, Stage};
 use crate::store::Store;
 use crate::subjects::main_subject;
 use draw::scene::Scene;
-use explainer::{Part, Parts, View};
+use explainer::{Drawing, Part, Parts, View};
+use sim::Micros;
 use sketch::{Area, Place, Size, Sketch, Text, Track};
-use steps::{Drawing, Moment};
 
 explainer::parts! {
     pub enum Extra {
@@ -30,11 +31,12 @@ explainer::parts! {
     }
 }
 
-impl Drawing for Store {
+impl Drawing<Settings> for World {
     type ViewCache = ();
     const PARTS: &'static [Part] = Extra::PARTS;
 
-    fn scene(moment: &Moment<Store>, view: &View, _view_cache: &mut ()) -> Scene {
+    fn scene(&self, _at: Micros, view: &View, _view_cache: &mut ()) -> Scene {
+        let moment = &self.moment();
         let mut sketch = Sketch::new(view);
         let store = moment.after;
         let lines =

@@ -14,7 +14,7 @@ use crate::settings::{Settings, Stage};
 use derive_where::derive_where;
 use explainer::Tone;
 use std::rc::Rc;
-use steps::{Simulation, Step, Story, Touch};
+use steps::{Step, Story, Structure, Touch};
 
 #[derive(Clone)]
 #[derive_where(Hash)]
@@ -41,7 +41,7 @@ pub struct Store {
     pub billed_gb: u32,
 }
 
-impl Simulation for Store {
+impl Structure for Store {
     type Settings = Settings;
     type Operation = crate::settings::Action;
     type Detail = ();

@@ -7,7 +7,7 @@ use crate::readouts::Invariant;
 use explainer::Tone;
 use explainer::words::{listed, no_such};
 use std::rc::Rc;
-use steps::{Simulation, Story};
+use steps::{Story, Structure};
 
 /// Where bytes go in the latest step. `sources` and `repaired` are numbers of shards.
 #[derive(Clone, Hash)]

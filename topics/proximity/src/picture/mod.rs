@@ -13,17 +13,17 @@ mod zone;
 pub use dragging::Dragging;
 
 use crate::model::{Cover, Method};
-use crate::settings::{Sharding, Show};
-use crate::subjects;
+use crate::settings::{Settings, Sharding, Show};
 use crate::town::{SHARDS, Stage, Town, length};
+use crate::{World, subjects};
 use draw::scene::{Scene, Token};
 use explainer::words::{count, number};
-use explainer::{Part, Parts, View};
+use explainer::{Drawing, Part, Parts, View};
 use layout::Layout;
 use marks::{Mark, draw_ring, marks};
+use sim::Micros;
 use sketch::sizes::ICON;
 use sketch::{Area, Em, Place, Point, Size, Sketch, Text, hue};
-use steps::{Drawing, Moment};
 
 const NOTE_ALONG_EDGE: f32 = 0.25;
 const NOTE_ABOVE_CROSS: Em = Em(0.65);
@@ -51,11 +51,12 @@ explainer::parts! {
     }
 }
 
-impl Drawing for Town {
+impl Drawing<Settings> for World {
     type ViewCache = ();
     const PARTS: &'static [Part] = Extra::PARTS;
 
-    fn scene(moment: &Moment<Town>, view: &View, _view_cache: &mut ()) -> Scene {
+    fn scene(&self, _at: Micros, view: &View, _view_cache: &mut ()) -> Scene {
+        let moment = &self.moment();
         let sketch = Sketch::new(view);
         let layout = Layout::new(&sketch, view, moment.after);
         let dragged = view.drag.and_then(|drag| {

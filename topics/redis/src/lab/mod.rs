@@ -20,7 +20,7 @@ use locking::Locking;
 use sim::random::{Stream, stream};
 use sim::{MS, Micros, SECOND};
 use std::rc::Rc;
-use steps::{Simulation, Step, Story, Touch};
+use steps::{Step, Story, Structure, Touch};
 
 /// In how many ticks the thread and the pipeline play.
 pub const FRAMES: u32 = 100;
@@ -58,7 +58,7 @@ pub enum Stage {
     Lock(Locking),
 }
 
-impl Simulation for Lab {
+impl Structure for Lab {
     type Settings = Settings;
     type Operation = crate::settings::Action;
     type Detail = ();

@@ -11,18 +11,20 @@ mod saving;
 mod thread;
 mod values;
 
+use crate::World;
 use crate::lab::console::Console;
 use crate::lab::items::Item;
 use crate::lab::{Lab, Stage};
 use crate::model::protocol::Reply;
-use crate::settings::Show;
+use crate::settings::{Settings, Show};
 use crate::subjects::{COMMAND, item};
 use draw::scene::{Scene, Token};
 use explainer::words::shortened;
-use explainer::{Part, View};
+use explainer::{Drawing, Part, View};
+use sim::Micros;
 use sketch::sizes::{CARD_CORNER, CELL_CORNER, MEDIUM, PILL_HEIGHT};
 use sketch::{Area, Em, Look, Place, Point, Size, Sketch, Style, Text, Track, faded};
-use steps::{Drawing, Moment};
+use steps::Moment;
 
 /// Generous, so that a reply which is cut to its room also fits when it wraps.
 const LETTER_WIDTH: Em = Em(0.65);
@@ -38,11 +40,12 @@ explainer::parts! {
     }
 }
 
-impl Drawing for Lab {
+impl Drawing<Settings> for World {
     type ViewCache = ();
     const PARTS: &'static [Part] = Extra::PARTS;
 
-    fn scene(moment: &Moment<Lab>, view: &View, _view_cache: &mut ()) -> Scene {
+    fn scene(&self, _at: Micros, view: &View, _view_cache: &mut ()) -> Scene {
+        let moment = &self.moment();
         let mut canvas = Sketch::new(view);
         let lab = moment.after;
         let sketch = &mut canvas;

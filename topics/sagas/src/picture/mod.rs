@@ -11,11 +11,12 @@ mod tables;
 
 use crate::model::Downtime;
 use crate::shop::{Cause, Shop};
+use crate::{Settings, World};
 use draw::scene::{Scene, Token};
-use explainer::{Part, View};
+use explainer::{Drawing, Part, View};
+use sim::Micros;
 use sketch::sizes::{MEDIUM, THIN};
 use sketch::{Area, Em, Look, Path, Place, Sketch, Style, Text, WIRE, hue};
-use steps::{Drawing, Moment};
 
 const ORDER_DISC_RADIUS: Em = Em(0.75);
 const CRASH_BADGE_RADIUS: Em = Em(0.7);
@@ -28,11 +29,12 @@ explainer::parts! {
     }
 }
 
-impl Drawing for Shop {
+impl Drawing<Settings> for World {
     type ViewCache = ();
     const PARTS: &'static [Part] = Extra::PARTS;
 
-    fn scene(moment: &Moment<Shop>, view: &View, _view_cache: &mut ()) -> Scene {
+    fn scene(&self, _at: Micros, view: &View, _view_cache: &mut ()) -> Scene {
+        let moment = &self.moment();
         let mut sketch = Sketch::new(view);
 
         // How far messages have got on their wires, from 0 to 1. They move only during a beat.

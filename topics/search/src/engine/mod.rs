@@ -19,7 +19,7 @@ use crate::settings::{Action, Settings, Show};
 use crate::shop::{self, Lookup};
 use sim::Micros;
 use std::rc::Rc;
-use steps::{STEP, Simulation, Story};
+use steps::{STEP, Story, Structure};
 
 explainer::checks! {
     pub enum Invariant {
@@ -110,7 +110,7 @@ pub struct Engine {
     pub matches_missed: usize,
 }
 
-impl Simulation for Engine {
+impl Structure for Engine {
     type Settings = Settings;
     type Operation = Action;
     type Detail = ();

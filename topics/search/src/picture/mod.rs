@@ -13,11 +13,12 @@ mod walking;
 
 pub use shop::Dragging;
 
-use crate::engine::{Engine, Focus};
+use crate::engine::Focus;
+use crate::{Settings, World};
 use draw::scene::Scene;
-use explainer::{Part, View};
+use explainer::{Drawing, Part, View};
+use sim::Micros;
 use sketch::Sketch;
-use steps::{Drawing, Moment};
 
 /// Which optional parts are drawn.
 #[derive(Clone, Copy)]
@@ -42,11 +43,12 @@ explainer::parts! {
     }
 }
 
-impl Drawing for Engine {
+impl Drawing<Settings> for World {
     type ViewCache = ();
     const PARTS: &'static [Part] = Extra::PARTS;
 
-    fn scene(moment: &Moment<Engine>, view: &View, _view_cache: &mut ()) -> Scene {
+    fn scene(&self, _at: Micros, view: &View, _view_cache: &mut ()) -> Scene {
+        let moment = &self.moment();
         let mut sketch = Sketch::new(view);
         let has = |part| view.parts.has(part);
         let shown = Shown {

@@ -20,7 +20,7 @@ use explainer::settings::Choice;
 use explainer::words::number;
 use sim::{MS, Micros};
 use std::rc::Rc;
-use steps::{STEP, Simulation, Step, Story, Touch};
+use steps::{STEP, Step, Story, Structure, Touch};
 
 explainer::checks! {
     pub enum Invariant {
@@ -126,7 +126,7 @@ pub struct Experiment {
     probes: Rc<Probes>,
 }
 
-impl Simulation for Experiment {
+impl Structure for Experiment {
     type Settings = Settings;
     type Operation = Action;
     type Detail = Option<Focus>;

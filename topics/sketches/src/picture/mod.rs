@@ -16,18 +16,19 @@ mod merging;
 mod parts;
 mod times;
 
+use crate::World;
 use crate::experiment::{Experiment, Focus, Phase, Verb, items};
 use crate::model::Summary;
-use crate::settings::Method;
+use crate::settings::{Method, Settings};
 use crate::subjects::SubjectKind;
 use draw::motion::ease;
 use draw::scene::{Scene, Subject, Token};
 use explainer::words::{number, shortened};
-use explainer::{Part, Parts, View};
+use explainer::{Drawing, Part, Parts, View};
 use parts::{CHIP_HEIGHT, chip, item_chip};
 use sim::{MS, Micros};
 use sketch::{Area, Em, Look, Place, Point, Size, Sketch, Text, Track};
-use steps::{Drawing, Moment};
+use steps::Moment;
 
 pub const STREAM: Subject = SubjectKind::Stream.subject(1);
 pub const CELLS: Subject = SubjectKind::Sketch.subject(1);
@@ -110,11 +111,12 @@ explainer::parts! {
     }
 }
 
-impl Drawing for Experiment {
+impl Drawing<Settings> for World {
     type ViewCache = ();
     const PARTS: &'static [Part] = Extra::PARTS;
 
-    fn scene(moment: &Moment<Self>, view: &View, _view_cache: &mut ()) -> Scene {
+    fn scene(&self, _at: Micros, view: &View, _view_cache: &mut ()) -> Scene {
+        let moment = &self.moment();
         let mut sketch = Sketch::new(view);
         let now = moment.after;
         let has = |part| view.parts.has(part);

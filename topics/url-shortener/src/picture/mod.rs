@@ -13,10 +13,12 @@ mod space;
 mod table;
 
 use crate::site::{Site, Stage};
+use crate::{Settings, World};
 use draw::scene::Scene;
-use explainer::{Part, View};
+use explainer::{Drawing, Part, View};
+use sim::Micros;
 use sketch::{Area, Em, Place, Point, Size, Sketch, Text, Track};
-use steps::{Drawing, Moment};
+use steps::Moment;
 
 const MIN_TABLE_HEIGHT: Em = Em(6.4);
 /// What the stage and the table under it keep for themselves, before a note gets room.
@@ -83,13 +85,14 @@ explainer::parts! {
     }
 }
 
-impl Drawing for Site {
+impl Drawing<Settings> for World {
     type ViewCache = ();
     const PARTS: &'static [Part] = Extra::PARTS;
 
-    fn scene(moment: &Moment<Site>, view: &View, _view_cache: &mut ()) -> Scene {
+    fn scene(&self, _at: Micros, view: &View, _view_cache: &mut ()) -> Scene {
         let mut sketch = Sketch::new(view);
-        let context = Context::of(&sketch, moment, view);
+        let moment = self.moment();
+        let context = Context::of(&sketch, &moment, view);
         let own = table::draw(&mut sketch, &context);
         match &context.site.stage {
             Stage::Making(making) => making::draw(&mut sketch, &context, making, own),
@@ -102,5 +105,10 @@ impl Drawing for Site {
             Stage::Crowd(crowd) => crowd::draw(&mut sketch, &context, crowd),
         }
         sketch.finish()
+    }
+
+    /// The second picture may move while the structure rests.
+    fn still_until(&self, at: Micros) -> Micros {
+        at
     }
 }

@@ -21,7 +21,7 @@ use crate::settings::{Action, DAY, Settings};
 use explainer::Tone;
 use sim::Micros;
 use sim::random::{Stream, stream};
-use steps::{Simulation, Step, Story, Touch};
+use steps::{Step, Story, Structure, Touch};
 
 explainer::checks! {
     pub enum Invariant {
@@ -92,7 +92,7 @@ struct Caption {
     text: String,
 }
 
-impl Simulation for Site {
+impl Structure for Site {
     type Settings = Settings;
     type Operation = Action;
     type Detail = ();
