@@ -1,50 +1,23 @@
 //! The reader's actions and their buttons.
 
+use crate::World;
 use crate::pool::Pool;
-use crate::settings::{Action, Setting};
-use explainer::{ActionButton, Assignment, Tone};
-use flow::{Actions, Health, Place, System};
+use crate::settings::{Action, Setting, Settings};
+use explainer::{ActionButton, Actions, Assignment, Tone};
+use flow::{HasTraffic, Health, Lane, Place, System};
+use sim::Micros;
 
-impl Actions for Pool {
-    fn act(&mut self, system: &mut System, action: &Action) -> Result<(), String> {
-        match *action {
-            Action::Add => {
-                if let Some(why) = self.growth_limit() {
-                    return Err(why);
-                }
-                system.log_server_event(
-                    Tone::Plain,
-                    self.servers.len(),
-                    "is added",
-                    "The balancer can choose it from now on.",
-                );
-                self.add_servers(system, 1);
-            }
-            Action::Deploy => {
-                self.draining = Some(0);
-                system.log_event(
-                    Tone::Plain,
-                    "A deploy begins.",
-                    "One server after the other finishes its requests and restarts.",
-                );
-            }
-            Action::CrashBalancer if system.now < self.dead_until => {
-                return Err("the balancer is down already".into());
-            }
-            Action::CrashBalancer => self.crash_balancer(system),
-            // `flow` crashes the server itself. Counting the restart ends its sessions and
-            // connections.
-            Action::Crash(number) => self.servers[number as usize - 1].boot += 1,
-            _ => {}
-        }
-        Ok(())
+impl Actions<Settings> for World {
+    fn act(&mut self, _at: Micros, action: &Action) -> Result<(), String> {
+        self.apply(action, perform)
     }
 
-    fn present_values(&self, _system: &System) -> Vec<Assignment> {
-        vec![Setting::Servers.to(self.servers.len())]
+    fn present_values(&self) -> Vec<Assignment> {
+        vec![Setting::Servers.to(self.first().topic.servers.len())]
     }
 
-    fn action_buttons(&self, system: &System) -> Vec<ActionButton<Action>> {
+    fn action_buttons(&self) -> Vec<ActionButton<Action>> {
+        let Lane { topic: pool, system } = self.first();
         let first = &system.stations[0];
         let speed = match first.slow {
             1 => ActionButton::new("Slow A down", Action::Slow(1, 5), 's'),
@@ -62,15 +35,54 @@ impl Actions for Pool {
             health,
             ActionButton::new("Deploy", Action::Deploy, 'd'),
         ];
-        if self.growth_limit().is_none() {
+        if pool.growth_limit().is_none() {
             buttons.push(ActionButton::new("Add a server", Action::Add, 'a'));
         }
-        if system.now >= self.dead_until {
+        if system.now >= pool.dead_until {
             buttons.push(
                 ActionButton::new("Crash the balancer", Action::CrashBalancer, 'c')
                     .about(Place::Gate(0).subject()),
             );
         }
+        buttons.extend(system.fault_buttons(None));
         buttons
     }
+
+    fn latest(settings: &Settings) -> Micros {
+        settings.traffic().latest()
+    }
+}
+
+fn perform(pool: &mut Pool, system: &mut System, action: &Action) -> Result<(), String> {
+    match *action {
+        Action::Add => {
+            if let Some(why) = pool.growth_limit() {
+                return Err(why);
+            }
+            system.log_server_event(
+                Tone::Plain,
+                pool.servers.len(),
+                "is added",
+                "The balancer can choose it from now on.",
+            );
+            pool.add_servers(system, 1);
+        }
+        Action::Deploy => {
+            pool.draining = Some(0);
+            system.log_event(
+                Tone::Plain,
+                "A deploy begins.",
+                "One server after the other finishes its requests and restarts.",
+            );
+        }
+        Action::CrashBalancer if system.now < pool.dead_until => {
+            return Err("the balancer is down already".into());
+        }
+        Action::CrashBalancer => pool.crash_balancer(system),
+        // `flow` crashes the server itself. Counting the restart ends its sessions and
+        // connections.
+        Action::Crash(number) => pool.servers[number as usize - 1].boot += 1,
+        _ => {}
+    }
+    Ok(())
 }

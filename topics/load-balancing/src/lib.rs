@@ -27,14 +27,16 @@ mod trail;
 
 pub use traffic_control::balancing as model;
 
-use explainer::{Correction, Import, Meta, Related, Source};
-use flow::Topic;
+use explainer::{Correction, Explainer, Meta, Related, SharedInput, Source, Studies};
 use pool::Pool;
+use settings::Settings;
 use sim::SECOND;
 
-explainer::register!(flow::World<Pool>, listing::LISTING);
+explainer::register!(World, listing::LISTING);
 
-impl Topic for Pool {
+pub type World = flow::World<Pool>;
+
+impl Explainer<Settings> for World {
     const META: Meta = Meta {
         slug: "load-balancing",
         title: "Load balancing",
@@ -90,5 +92,6 @@ impl Topic for Pool {
         ("Steering clients with DNS", "#/dns?lesson=routing.1"),
         ("How a balancer learns which servers there are", "#/services?lesson=discovery.1"),
     ];
-    const IMPORTS: &'static [Import] = &[flow::TIMES, import::CONFIGURATION];
+    const STUDIES: Option<&'static dyn Studies<Self>> = Some(&readouts::Sweeps);
+    const SHARED_INPUT: Option<SharedInput> = Some(flow::SHARED_TRAFFIC);
 }

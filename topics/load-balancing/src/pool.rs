@@ -10,10 +10,11 @@ use crate::policy::Balancer;
 use crate::readouts::Invariant;
 use crate::settings::{Action, Beside, HealthChecks, MOST_SERVERS, Settings};
 use crate::trail::Trail;
-use explainer::Tone;
+use explainer::settings::Choice;
+use explainer::{Import, Tone};
 
 use explainer::words::count;
-use flow::{Distribution, Health, Outcome, Place, Request, RequestKind, Simulation, System};
+use flow::{Distribution, Health, Outcome, Place, Request, RequestKind, System, Topic};
 use sim::{Micros, SECOND};
 
 /// How many connections the database accepts.
@@ -87,11 +88,12 @@ pub struct Pool {
     pub trail: Trail,
 }
 
-impl Simulation for Pool {
+impl Topic for Pool {
     type Settings = Settings;
     type Action = Action;
     type Setup = Fleet;
     type Timer = Timer;
+    const IMPORTS: &'static [Import] = &[flow::TIMES, crate::import::CONFIGURATION];
 
     fn lanes(settings: &Settings) -> Vec<Settings> {
         let mut lanes = vec![settings.clone()];
@@ -198,6 +200,14 @@ impl Simulation for Pool {
         if self.waiting() > 0 {
             self.process_balancer_queues(system);
         }
+    }
+
+    fn level(&self, system: &System) -> (&'static str, f64) {
+        ("waiting", (system.queued() + self.waiting()) as f64)
+    }
+
+    fn lane_name(&self) -> String {
+        self.settings.policy.label().into()
     }
 }
 

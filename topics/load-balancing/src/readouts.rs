@@ -1,15 +1,15 @@
 //! The checks and the numbers beside the picture, and a study of how random choices even out load.
 
+use crate::World;
 use crate::fleet::Role;
 use crate::model::best_of;
 use crate::pool::{DATABASE_LIMIT, Pool};
-use crate::settings::Policy;
+use crate::settings::{Policy, Settings};
 use draw::chart::{Axis, Chart, Series};
 use draw::scene::Token;
-use explainer::report::Claim;
 use explainer::sweep::Sweep;
-use explainer::{Ranked, Readout, Study};
-use flow::{HasTraffic, Readouts, Station, System, queueing_theory};
+use explainer::{Check, Ranked, Readout, Readouts, Run, Studies, Study};
+use flow::{HasTraffic, Lane, Station, System, queueing_theory};
 use sim::digest;
 use sim::random::stream;
 
@@ -20,8 +20,7 @@ explainer::checks! {
     }
 }
 
-impl Readouts for Pool {
-    const CHECKS: &'static [Claim] = Invariant::CLAIMS;
+impl Readouts<Settings> for World {
     const RANKING: &'static [Ranked] = &[
         Ranked::lower_is_better("p99", "final p99 latency"),
         Ranked::lower_is_better("mean", "final mean latency"),
@@ -32,8 +31,9 @@ impl Readouts for Pool {
         Ranked::neutral("servers", "servers"),
     ];
 
-    fn readouts(&self, system: &System) -> Vec<Readout> {
-        let settings = &self.settings;
+    fn readouts(&self) -> Vec<Readout> {
+        let Lane { topic: pool, system } = self.first();
+        let settings = &pool.settings;
         // A readout without a label is not shown, but lessons can quote it.
         let sessions_label = if settings.has_local_sessions() { "sessions were lost" } else { "" };
         let database_label = if settings.database_connections > 0 {
@@ -41,14 +41,14 @@ impl Readouts for Pool {
         } else {
             ""
         };
-        let has_limits = self.servers.iter().any(|server| server.spec.max_connections > 0);
+        let has_limits = pool.servers.iter().any(|server| server.spec.max_connections > 0);
         let may_wait = has_limits && settings.policy.haproxy_method().is_some();
         let mut readouts = vec![
-            Readout::count("longest", self.longest_queue, "requests were in the longest queue"),
-            Readout::count("sessions-lost", self.sessions_lost, sessions_label),
+            Readout::count("longest", pool.longest_queue, "requests were in the longest queue"),
+            Readout::count("sessions-lost", pool.sessions_lost, sessions_label),
             Readout::count(
                 "pools",
-                self.servers.len() * settings.database_connections,
+                pool.servers.len() * settings.database_connections,
                 database_label,
             ),
             Readout::count(
@@ -56,23 +56,32 @@ impl Readouts for Pool {
                 system.stations.last().map_or(0, |station| station.received),
                 "",
             ),
-            Readout::count("servers", self.servers.len(), ""),
-            Readout::count("fewest", self.fewest_in_use, ""),
+            Readout::count("servers", pool.servers.len(), ""),
+            Readout::count("fewest", pool.fewest_in_use, ""),
             Readout::count(
                 "in-balancer",
-                self.waiting(),
+                pool.waiting(),
                 if may_wait { "requests wait in the balancer" } else { "" },
             ),
         ];
-        readouts.extend(theory(self, system));
-        readouts
+        readouts.extend(theory(pool, system));
+        self.with_common_readouts(readouts)
     }
 
-    fn level(&self, system: &System) -> (&'static str, f64) {
-        ("waiting", (system.queued() + self.waiting()) as f64)
+    fn checks(&self) -> Vec<Check> {
+        self.first().system.violations.checks(Invariant::CLAIMS)
     }
 
-    fn studies() -> Vec<Box<dyn Study>> {
+    fn charts(&self) -> Vec<Chart> {
+        self.common_charts()
+    }
+}
+
+/// The charts that need many runs.
+pub struct Sweeps;
+
+impl Studies<World> for Sweeps {
+    fn studies(&self, _run: &Run<World>) -> Vec<Box<dyn Study>> {
         vec![random_choices_study()]
     }
 }

@@ -6,7 +6,7 @@
 //! is disabled.
 
 use super::runs::{run, value_of};
-use explainer::{OwnData, SettingsSchema};
+use explainer::{OwnData, SettingsSchema, Simulation};
 use flow::{Own, World};
 use load_balancing::REGISTRATION;
 use load_balancing::fleet::Fleet;
@@ -34,7 +34,7 @@ fn received(servers: &str, chosen: &[(&str, &str)]) -> Vec<usize> {
         let index = Settings::SCHEMA.iter().position(|spec| spec.key == *key).expect(key);
         settings.set(index, Settings::SCHEMA[index].read(value).expect(value));
     }
-    let mut world = World::build(&settings, 1, &own);
+    let mut world = World::new(&settings, 1, &own);
     world.advance(10 * SECOND);
     world.first().system.stations.iter().map(|station| station.received).collect()
 }

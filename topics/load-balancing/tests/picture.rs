@@ -3,7 +3,7 @@
 
 use super::runs::{run, value_of};
 use draw::scene::{Scene, Shape};
-use explainer::{Parts, SettingsSchema, View};
+use explainer::{Parts, SettingsSchema, Simulation, View};
 use load_balancing::pool::Pool;
 use load_balancing::settings::{Policy, Settings};
 
@@ -95,7 +95,7 @@ fn a_long_queue_has_a_dot_for_each_request() {
 fn the_dice_on_the_scales_are_those_that_decided() {
     for policy in [Policy::BestOfTwo, Policy::HaproxyRandom] {
         let settings = Settings { policy, servers: 6, rate: 10, ..Settings::new() };
-        let mut world = flow::World::<Pool>::build(&settings, 1, &Default::default());
+        let mut world = flow::World::<Pool>::new(&settings, 1, &Default::default());
         for second in 2..60 {
             world.advance(second * sim::SECOND);
             let decision = world.first().topic.trail.decisions[0].as_ref().expect("a decision");

@@ -25,11 +25,13 @@ mod theory;
 pub use flow::message_queue as model;
 
 use broker::Broker;
-use explainer::{Correction, Meta, Related, Source};
-use flow::Topic;
+use explainer::{Correction, Explainer, Meta, Related, SharedInput, Source, Studies};
+use settings::Settings;
 use sim::SECOND;
 
-explainer::register!(flow::World<Broker>, listing::LISTING, faults: Some(faults::plan));
+explainer::register!(World, listing::LISTING, faults: Some(faults::plan));
+
+pub type World = flow::World<Broker>;
 
 /// A run in which a worker crashes between its work and its ack, so that a customer pays twice five
 /// seconds later.
@@ -40,7 +42,7 @@ macro_rules! showcase {
     };
 }
 
-impl Topic for Broker {
+impl Explainer<Settings> for World {
     const META: Meta = Meta {
         slug: "queues",
         title: "Queues and delivery",
@@ -127,4 +129,6 @@ impl Topic for Broker {
         ("Notifications: a whole design around queues", "#/notifications"),
         ("Stream processing: counting events that come late", "#/streams"),
     ];
+    const STUDIES: Option<&'static dyn Studies<Self>> = Some(&readouts::Sweeps);
+    const SHARED_INPUT: Option<SharedInput> = Some(flow::SHARED_TRAFFIC);
 }

@@ -2,14 +2,15 @@
 
 use crate::broker::Broker;
 use crate::records::WorkerLog;
-use crate::settings::Settings;
+use crate::{Settings, World};
 use draw::chart::{Axis, Chart, Series};
 use draw::scene::Token;
-use explainer::report::Claim;
 use explainer::sweep::Sweep;
-use explainer::{Millis, Ranked, Readout, SettingsSchema, Study};
+use explainer::{
+    Check, Millis, Ranked, Readout, Readouts, Run, SettingsSchema, Simulation, Studies, Study,
+};
 use flow::queueing::mean_wait;
-use flow::{HasTraffic, Readouts, System, World, queueing_theory};
+use flow::{HasTraffic, Lane, System, queueing_theory};
 use sim::{Micros, SECOND, digest};
 
 explainer::checks! {
@@ -34,7 +35,7 @@ explainer::checks! {
     }
 }
 
-impl Readouts for Broker {
+impl Readouts<Settings> for World {
     const RANKING: &'static [Ranked] = &[
         Ranked::lower_is_better("lost", "total lost messages"),
         Ranked::lower_is_better("duplicates", "total duplicates"),
@@ -47,11 +48,10 @@ impl Readouts for Broker {
         Ranked::neutral("busy", "utilisation"),
     ];
 
-    const CHECKS: &'static [Claim] = Invariant::CLAIMS;
-
-    fn readouts(&self, system: &System) -> Vec<Readout> {
-        let Broker { settings, counts, .. } = self;
-        let workers = self.workers_per_queue();
+    fn readouts(&self) -> Vec<Readout> {
+        let Lane { topic: broker, system } = self.first();
+        let Broker { settings, counts, .. } = broker;
+        let workers = broker.workers_per_queue();
         let theory = queueing_theory(
             settings.traffic(),
             1.0,
@@ -59,11 +59,11 @@ impl Readouts for Broker {
             "is the mean latency of a plain queue, by theory",
         );
         let mut readouts = vec![
-            Readout::count("backlog", self.backlog(system), "messages are waiting"),
+            Readout::count("backlog", broker.backlog(system), "messages are waiting"),
             Readout::count("lost", counts.lost, "messages are lost"),
             Readout::count("duplicates", counts.duplicates, "times a message took effect again"),
             Readout::count("redeliveries", counts.redeliveries, "deliveries were repeated"),
-            Readout::count("dead", self.dead_letters(), "messages are in the dead-letter queue"),
+            Readout::count("dead", broker.dead_letters(), "messages are in the dead-letter queue"),
             Readout::count(
                 "reordered",
                 counts.out_of_order,
@@ -77,25 +77,34 @@ impl Readouts for Broker {
                 system.stations.last().map_or(0, |station| station.received),
                 "",
             ),
-            Readout::number("wait", self.wait_by_theory(), 1, "", ""),
-            Readout::number("measured-wait", self.measured_wait(), 1, "", ""),
-            Readout::count("peak", self.records.drain.map_or(0, |drain| drain.peak), ""),
-            Readout::number("drain", self.drain_by_theory(system), 0, "s", ""),
-            Readout::number("measured-drain", self.measured_drain(), 0, "s", ""),
-            Readout::number("growth", self.backlog_growth(system), 1, "", ""),
+            Readout::number("wait", broker.wait_by_theory(), 1, "", ""),
+            Readout::number("measured-wait", broker.measured_wait(), 1, "", ""),
+            Readout::count("peak", broker.records.drain.map_or(0, |drain| drain.peak), ""),
+            Readout::number("drain", broker.drain_by_theory(system), 0, "s", ""),
+            Readout::number("measured-drain", broker.measured_drain(), 0, "s", ""),
+            Readout::number("growth", broker.backlog_growth(system), 1, "", ""),
             // The consumers that were last to get a message and to crash, for Explore's stories.
-            Readout::count("holder", self.last_worker_to(WorkerLog::last_delivery), ""),
-            Readout::count("crashed", self.last_worker_to(WorkerLog::last_crash), ""),
+            Readout::count("holder", broker.last_worker_to(WorkerLog::last_delivery), ""),
+            Readout::count("crashed", broker.last_worker_to(WorkerLog::last_crash), ""),
         ];
         readouts.extend(theory);
-        readouts
+        self.with_common_readouts(readouts)
     }
 
-    fn level(&self, system: &System) -> (&'static str, f64) {
-        ("waiting", self.backlog(system) as f64)
+    fn checks(&self) -> Vec<Check> {
+        self.first().system.violations.checks(Invariant::CLAIMS)
     }
 
-    fn studies() -> Vec<Box<dyn Study>> {
+    fn charts(&self) -> Vec<Chart> {
+        self.common_charts()
+    }
+}
+
+/// The charts that need many runs.
+pub struct Sweeps;
+
+impl Studies<World> for Sweeps {
+    fn studies(&self, _run: &Run<World>) -> Vec<Box<dyn Study>> {
         vec![waiting_time_study()]
     }
 }
@@ -144,7 +153,7 @@ fn measure_wait(percent_busy: u64, seed: u64) -> f64 {
     // At 10 ms each, one message a second keeps the worker busy for 1% of the time.
     let settings =
         Settings { workers: 1, service_time: Millis(10), rate: percent_busy, ..Settings::new() };
-    let mut world = World::<Broker>::build(&settings, seed, &Default::default());
+    let mut world = World::new(&settings, seed, &Default::default());
     world.advance(60 * SECOND);
     let latency = world.first().system.stats.latency.mean();
     latency.map_or(0.0, |latency| latency as f64 / settings.service_time.micros() as f64 - 1.0)

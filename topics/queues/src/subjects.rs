@@ -1,43 +1,63 @@
 //! The names and states of the producer, the queues and the consumers, for tooltips and screen
 //! readers.
 
-use crate::broker::{Broker, DEAD_LETTERS};
+use crate::broker::DEAD_LETTERS;
 use crate::picture::pipe;
-use explainer::settings::Choice;
+use crate::{Settings, World};
+use draw::scene::{Subject, Token};
+use explainer::Subjects;
 use explainer::words::count;
-use flow::{Place, SubjectInfo, Subjects, System};
+use flow::{Lane, Place, SubjectInfo};
+use sim::Micros;
 
-impl Subjects for Broker {
-    const NOUNS: (&'static str, &'static str) = ("Consumer", "message");
+impl Subjects<Settings> for World {
+    const KINDS: &'static [&'static str] = flow::SubjectKind::KEYS;
 
-    fn subjects(&self, system: &System) -> Vec<SubjectInfo> {
-        let sent = count(system.stats.total.sent as usize, "message") + " sent";
-        let mut subjects = vec![SubjectInfo::new(Place::Clients, "Producer", &sent)];
-        for index in 0..self.queues.len() {
-            subjects.push(SubjectInfo::new(
-                Place::Gate(index),
-                &pipe::name(self, index),
-                &pipe::state(self, index, true),
-            ));
-        }
-        if self.settings.has_dead_letter_queue() {
-            subjects.push(SubjectInfo::new(
-                DEAD_LETTERS,
-                "Dead letters",
-                &count(self.dead_letters(), "message"),
-            ));
-        }
-        for (index, station) in system.stations.iter().enumerate() {
-            subjects.push(SubjectInfo::station(
-                system,
-                index,
-                &format!("got {}", count(station.received, "message")),
-            ));
-        }
-        subjects
+    fn followable(&self) -> Vec<Subject> {
+        flow::followable(subjects(self))
     }
 
-    fn lane_name(&self) -> String {
-        self.settings.broker.label().into()
+    fn name(&self, subject: Subject) -> Option<String> {
+        Some(flow::find(subjects(self), subject)?.name)
     }
+
+    fn state(&self, subject: Subject) -> Option<String> {
+        Some(flow::find(subjects(self), subject)?.state)
+    }
+
+    fn describe(&self, _at: Micros) -> String {
+        self.description()
+    }
+
+    fn ink(&self, subject: Subject) -> Option<Token> {
+        flow::find(subjects(self), subject)?.hue
+    }
+}
+
+fn subjects(world: &World) -> Vec<SubjectInfo> {
+    let Lane { topic: broker, system } = world.first();
+    let sent = count(system.stats.total.sent as usize, "message") + " sent";
+    let mut subjects = vec![SubjectInfo::new(Place::Clients, "Producer", &sent)];
+    for index in 0..broker.queues.len() {
+        subjects.push(SubjectInfo::new(
+            Place::Gate(index),
+            &pipe::name(broker, index),
+            &pipe::state(broker, index, true),
+        ));
+    }
+    if broker.settings.has_dead_letter_queue() {
+        subjects.push(SubjectInfo::new(
+            DEAD_LETTERS,
+            "Dead letters",
+            &count(broker.dead_letters(), "message"),
+        ));
+    }
+    for (index, station) in system.stations.iter().enumerate() {
+        subjects.push(SubjectInfo::station(
+            system,
+            index,
+            &format!("got {}", count(station.received, "message")),
+        ));
+    }
+    subjects
 }

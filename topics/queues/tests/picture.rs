@@ -3,9 +3,7 @@
 //! s, and stops at 5 s.
 
 use draw::scene::{Scene, Shape};
-use explainer::{Parts, View};
-use flow::Drawing;
-use queues::broker::Broker;
+use explainer::{Drawing, Parts, View};
 
 const ONE_MESSAGE: &str = "arrivals=none&service=constant&users=1&work=3000";
 
@@ -102,7 +100,7 @@ fn theory_and_measurement_are_labelled() {
 
 #[test]
 fn extreme_settings_stay_legible_with_all_parts() {
-    let all: Vec<_> = Broker::PARTS.iter().map(|part| part.key).collect();
+    let all: Vec<_> = queues::World::PARTS.iter().map(|part| part.key).collect();
     for query in [
         "subscribers=2&workers=8&rate=60&deliveries=2&poison=20&t=9",
         "workers=8&rate=10000&prefetch=0&t=1",

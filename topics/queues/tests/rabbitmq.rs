@@ -2,8 +2,8 @@
 //! time passes: the recorded steps say when a worker acknowledges or rejects a message.
 
 use super::runs;
-use explainer::{Percent, SettingsSchema};
-use flow::{Lane, Outcome, Place, Request, RequestKind, Simulation, World};
+use explainer::{Actions, Percent, SettingsSchema, Simulation};
+use flow::{Lane, Outcome, Place, Request, RequestKind, Topic, World};
 use queues::broker::{Broker, Timer};
 use queues::settings::{Action, Settings};
 use serde_json::Value;
@@ -59,7 +59,7 @@ fn take_step(world: &mut World<Broker>, step: &str) {
         ["restart", worker] => Action::Restart(worker_number(worker)),
         _ => panic!("unknown step: {step}"),
     };
-    world.act(&action).expect(step);
+    world.act(world.now(), &action).expect(step);
 }
 
 /// Takes a step, and says what has happened in the recorder's words. `A=3*,4 ready=2` means that
@@ -109,7 +109,7 @@ fn after_restart(world: &mut World<Broker>) -> Value {
 
 /// Replays a case. The error is its transcript up to the first answer that differs.
 fn replay(case: &Value) -> Result<(), String> {
-    let mut world = World::<Broker>::build(&settings(&case["settings"]), 1, &Default::default());
+    let mut world = World::<Broker>::new(&settings(&case["settings"]), 1, &Default::default());
     let mut transcript = case["settings"].to_string();
     for pair in case.list("steps") {
         let step = pair.text(0);

@@ -11,10 +11,11 @@ use crate::settings::{
 };
 use crate::tracing;
 use crate::trail::{Refusal, Trail, Verdict};
-use explainer::Tone;
+use explainer::settings::Choice;
+use explainer::{Import, Tone};
 
 use explainer::words::count;
-use flow::{Outcome, Pattern, Place, Request, Simulation, System};
+use flow::{Outcome, Pattern, Place, Request, System, Topic};
 use sim::time::label;
 use sim::{CowVec, MS, Micros, SECOND};
 use std::collections::VecDeque;
@@ -105,11 +106,13 @@ pub struct Gateways {
     writes: VecDeque<Option<(usize, Limiter)>>,
 }
 
-impl Simulation for Gateways {
+impl Topic for Gateways {
     type Settings = Settings;
     type Action = Action;
     type Setup = ();
     type Timer = Timer;
+    const IMPORTS: &'static [Import] = &[flow::TIMES, crate::import::CONFIGURATION];
+    const HAS_STATIONS: bool = false;
 
     fn lanes(settings: &Settings) -> Vec<Settings> {
         let mut lanes = vec![settings.clone()];
@@ -235,6 +238,21 @@ impl Simulation for Gateways {
                 }
             }
         }
+    }
+
+    /// How many more requests the first counter would let pass, and what the algorithm calls that
+    /// number.
+    fn level(&self, system: &System) -> (&'static str, f64) {
+        let name = match self.settings.limiter {
+            LimiterKind::TokenBucket => "tokens",
+            LimiterKind::LeakyQueue => "free places",
+            _ => "allowance",
+        };
+        (name, self.remaining(0, system.now))
+    }
+
+    fn lane_name(&self) -> String {
+        self.settings.limiter.label().into()
     }
 }
 

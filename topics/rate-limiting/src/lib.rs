@@ -17,14 +17,16 @@ mod trail;
 
 pub use traffic_control::limiting as model;
 
-use explainer::{Correction, Import, Meta, Source};
-use flow::Topic;
+use explainer::{Correction, Explainer, Meta, SharedInput, Source};
 use gateways::Gateways;
+use settings::Settings;
 use sim::SECOND;
 
-explainer::register!(flow::World<Gateways>, listing::LISTING);
+explainer::register!(World, listing::LISTING);
 
-impl Topic for Gateways {
+pub type World = flow::World<Gateways>;
+
+impl Explainer<Settings> for World {
     const META: Meta = Meta {
         slug: "rate-limiting",
         title: "Rate limiting",
@@ -85,5 +87,5 @@ impl Topic for Gateways {
             },
         ],
     };
-    const IMPORTS: &'static [Import] = &[flow::TIMES, import::CONFIGURATION];
+    const SHARED_INPUT: Option<SharedInput> = Some(flow::SHARED_TRAFFIC);
 }

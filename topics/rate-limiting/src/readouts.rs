@@ -1,14 +1,14 @@
 //! The readouts and checks.
 
+use crate::World;
 use crate::gateways::{Gateways, Invariant};
-use crate::settings::LimiterKind;
-use explainer::report::Claim;
-use explainer::{Ranked, Readout};
-use flow::{Readouts, System};
+use crate::settings::Settings;
+use draw::chart::Chart;
+use explainer::{Check, Ranked, Readout, Readouts};
 
 const BYTES_PER_NUMBER: u64 = 8;
 
-impl Readouts for Gateways {
+impl Readouts<Settings> for World {
     const RANKING: &'static [Ranked] = &[
         Ranked::neutral("good", "served by the end"),
         Ranked::neutral("refused", "refused by the end"),
@@ -18,11 +18,8 @@ impl Readouts for Gateways {
         Ranked::lower_is_better("memory", "memory per client"),
     ];
 
-    const CHECKS: &'static [Claim] = Invariant::CLAIMS;
-    const HAS_STATIONS: bool = false;
-
-    fn readouts(&self, _system: &System) -> Vec<Readout> {
-        let Gateways { settings, record, trail, .. } = self;
+    fn readouts(&self) -> Vec<Readout> {
+        let Gateways { settings, record, trail, .. } = &self.first().topic;
         let others_refused = trail.everyone.refused.total - trail.by_user[0].refused.total;
         let peak_label =
             format!("is the most that one client got through in {} s", settings.window.0);
@@ -31,7 +28,7 @@ impl Readouts for Gateways {
         // to highlight a line of pseudocode.
         let latest_passed =
             trail.verdicts_since(0).next().map(|verdict| f64::from(verdict.refusal.is_none()));
-        vec![
+        self.with_common_readouts(vec![
             Readout::count("peak", record.peak, &peak_label),
             Readout::count("unfair", record.unfair, "refusals hit users who kept to the limit"),
             Readout::count("others-refused", others_refused as usize, ""),
@@ -43,17 +40,14 @@ impl Readouts for Gateways {
                 "bytes",
                 "are stored for each client, at most",
             ),
-        ]
+        ])
     }
 
-    /// How many more requests the first counter would let pass, and what the algorithm calls that
-    /// number.
-    fn level(&self, system: &System) -> (&'static str, f64) {
-        let name = match self.settings.limiter {
-            LimiterKind::TokenBucket => "tokens",
-            LimiterKind::LeakyQueue => "free places",
-            _ => "allowance",
-        };
-        (name, self.remaining(0, system.now))
+    fn checks(&self) -> Vec<Check> {
+        self.first().system.violations.checks(Invariant::CLAIMS)
+    }
+
+    fn charts(&self) -> Vec<Chart> {
+        self.common_charts()
     }
 }

@@ -1,11 +1,12 @@
 //! The objects that the reader can follow, and the picture in words.
 
+use crate::World;
 use crate::gateways::{Gateways, SERVICE, STORE};
-use crate::settings::LimiterKind;
+use crate::settings::{LimiterKind, Settings};
 use draw::scene::{Subject, Token};
-use explainer::grouped;
-use explainer::settings::Choice;
-use flow::{Place, SubjectInfo, Subjects, System};
+use explainer::{Subjects, grouped};
+use flow::{Lane, Place, SubjectInfo};
+use sim::Micros;
 
 explainer::subject_kinds! {
     /// The first three come from `flow`, and the others are groups of marks.
@@ -52,46 +53,57 @@ impl MarkGroup {
     }
 }
 
-impl Subjects for Gateways {
+impl Subjects<Settings> for World {
     const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
-    fn subjects(&self, system: &System) -> Vec<SubjectInfo> {
-        let Gateways { settings, record, .. } = self;
-        let total = system.stats.total;
-        let left = self.remaining(0, system.now) as u32;
-        let counted = |count: u32, what: &str| format!("{} {what}", grouped(count.into()));
-
-        let mut subjects =
-            vec![SubjectInfo::new(Place::Clients, "Users", &counted(total.sent, "sent"))];
-        for (index, passed) in record.passed_by_gateway.iter().enumerate().take(settings.gateways) {
-            let name = if settings.gateways == 1 {
-                "Limiter".into()
-            } else {
-                format!("Gateway {}", index + 1)
-            };
-            subjects.push(SubjectInfo::new(Place::Gate(index), &name, &counted(*passed, "passed")));
-        }
-        if settings.gateways > 1 && settings.shares_counters() {
-            subjects.push(SubjectInfo::new(
-                STORE,
-                "Shared counter",
-                &counted(left, "more may pass"),
-            ));
-        }
-        subjects.push(SubjectInfo::new(SERVICE, "Server", &counted(total.good, "passed")));
-
-        if settings.limiter == LimiterKind::TokenBucket {
-            subjects.push(TOKENS.subject_info(counted(left, "left")));
-        }
-        for (group, count) in
-            [(REQUESTS, total.sent), (PASSED, total.good), (REFUSED, total.refused)]
-        {
-            subjects.push(group.subject_info(counted(count, "so far")));
-        }
-        subjects
+    fn followable(&self) -> Vec<Subject> {
+        flow::followable(subjects(self))
     }
 
-    fn lane_name(&self) -> String {
-        self.settings.limiter.label().into()
+    fn name(&self, subject: Subject) -> Option<String> {
+        Some(flow::find(subjects(self), subject)?.name)
     }
+
+    fn state(&self, subject: Subject) -> Option<String> {
+        Some(flow::find(subjects(self), subject)?.state)
+    }
+
+    fn describe(&self, _at: Micros) -> String {
+        self.description()
+    }
+
+    fn ink(&self, subject: Subject) -> Option<Token> {
+        flow::find(subjects(self), subject)?.hue
+    }
+}
+
+fn subjects(world: &World) -> Vec<SubjectInfo> {
+    let Lane { topic: gateways, system } = world.first();
+    let Gateways { settings, record, .. } = gateways;
+    let total = system.stats.total;
+    let left = gateways.remaining(0, system.now) as u32;
+    let counted = |count: u32, what: &str| format!("{} {what}", grouped(count.into()));
+
+    let mut subjects =
+        vec![SubjectInfo::new(Place::Clients, "Users", &counted(total.sent, "sent"))];
+    for (index, passed) in record.passed_by_gateway.iter().enumerate().take(settings.gateways) {
+        let name = if settings.gateways == 1 {
+            "Limiter".into()
+        } else {
+            format!("Gateway {}", index + 1)
+        };
+        subjects.push(SubjectInfo::new(Place::Gate(index), &name, &counted(*passed, "passed")));
+    }
+    if settings.gateways > 1 && settings.shares_counters() {
+        subjects.push(SubjectInfo::new(STORE, "Shared counter", &counted(left, "more may pass")));
+    }
+    subjects.push(SubjectInfo::new(SERVICE, "Server", &counted(total.good, "passed")));
+
+    if settings.limiter == LimiterKind::TokenBucket {
+        subjects.push(TOKENS.subject_info(counted(left, "left")));
+    }
+    for (group, count) in [(REQUESTS, total.sent), (PASSED, total.good), (REFUSED, total.refused)] {
+        subjects.push(group.subject_info(counted(count, "so far")));
+    }
+    subjects
 }

@@ -16,7 +16,7 @@ use crate::recovery::Recovery;
 use crate::settings::{Action, Beside, BreakerKind, MOST_LAYERS, Resend, Routing, Settings};
 use explainer::Tone;
 
-use flow::{Health, Outcome, Place, Request, RequestKind, Simulation, System};
+use flow::{Health, Outcome, Place, Request, RequestKind, System, Topic};
 use sim::{CowVec, MS, Micros, SECOND, decimal};
 use std::collections::VecDeque;
 
@@ -97,7 +97,7 @@ pub struct Calls {
     next_server: usize,
 }
 
-impl Simulation for Calls {
+impl Topic for Calls {
     type Settings = Settings;
     type Action = Action;
     type Setup = ();
@@ -212,6 +212,10 @@ impl Simulation for Calls {
         self.log_breaker_transition(system);
         self.recovery.watch(system);
         self.records.tick(system);
+    }
+
+    fn lane_name(&self) -> String {
+        self.settings.defences()
     }
 }
 

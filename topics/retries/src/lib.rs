@@ -24,13 +24,15 @@ mod subjects;
 pub use traffic_control::retrying as model;
 
 use calls::Calls;
-use explainer::{Correction, Meta, Related, Source};
-use flow::Topic;
+use explainer::{Correction, Explainer, Meta, Related, SharedInput, Source};
+use settings::Settings;
 use sim::SECOND;
 
-explainer::register!(flow::World<Calls>, listing::LISTING);
+explainer::register!(World, listing::LISTING);
 
-impl Topic for Calls {
+pub type World = flow::World<Calls>;
+
+impl Explainer<Settings> for World {
     const META: Meta = Meta {
         slug: "retries",
         title: "Retries and circuit breakers",
@@ -94,4 +96,5 @@ impl Topic for Calls {
         ("Outages that really happened", "#/outages"),
         ("APIs: what may safely be sent twice", "#/apis?lesson=twice.1"),
     ];
+    const SHARED_INPUT: Option<SharedInput> = Some(flow::SHARED_TRAFFIC);
 }

@@ -1,9 +1,9 @@
 //! The checks, and the numbers that the page shows beside the picture.
 
-use crate::calls::Calls;
-use explainer::report::Claim;
-use explainer::{Ranked, Readout};
-use flow::{Health, Readouts, System};
+use crate::{Settings, World};
+use draw::chart::Chart;
+use explainer::{Check, Ranked, Readout, Readouts};
+use flow::{Health, Lane};
 
 explainer::checks! {
     pub enum Invariant {
@@ -16,7 +16,7 @@ explainer::checks! {
     }
 }
 
-impl Readouts for Calls {
+impl Readouts<Settings> for World {
     const RANKING: &'static [Ranked] = &[
         Ranked::lower_is_better("errors", "failed requests"),
         Ranked::lower_is_better("factor", "calls per request"),
@@ -26,24 +26,23 @@ impl Readouts for Calls {
         Ranked::neutral("good", "total successes"),
     ];
 
-    const CHECKS: &'static [Claim] = Invariant::CLAIMS;
-
-    fn readouts(&self, system: &System) -> Vec<Readout> {
+    fn readouts(&self) -> Vec<Readout> {
+        let Lane { topic: calls, system } = self.first();
         let received: usize = system.stations.iter().map(|station| station.received).sum();
         let calls_per_request = received as f64 / f64::from(system.stats.total.arrived);
         let running =
             system.stations.iter().filter(|station| station.health != Health::Down).count();
-        let recovered = if self.recovery.took.is_some() {
+        let recovered = if calls.recovery.took.is_some() {
             (1.0, "working".into())
         } else {
             (0.0, "down".into())
         };
         // A readout without a label is not shown, but lessons can quote it.
-        let trips_label = if self.breaker.is_some() { "times the breaker has opened" } else { "" };
-        vec![
+        let trips_label = if calls.breaker.is_some() { "times the breaker has opened" } else { "" };
+        self.with_common_readouts(vec![
             Readout::seconds(
                 "recovery",
-                self.recovery.took,
+                calls.recovery.took,
                 "from the end of the fault until the system worked again",
             ),
             Readout::number(
@@ -55,14 +54,22 @@ impl Readouts for Calls {
             ),
             Readout::count(
                 "duplicates",
-                self.counts.duplicates,
+                calls.counts.duplicates,
                 "items took effect more than once",
             ),
-            Readout::count("trips", self.counts.trips, trips_label),
+            Readout::count("trips", calls.counts.trips, trips_label),
             Readout::word("recovered", Some(recovered), ""),
             Readout::count("calls", received, ""),
-            Readout::count("held", self.counts.most_held, ""),
+            Readout::count("held", calls.counts.most_held, ""),
             Readout::count("running", running, ""),
-        ]
+        ])
+    }
+
+    fn checks(&self) -> Vec<Check> {
+        self.first().system.violations.checks(Invariant::CLAIMS)
+    }
+
+    fn charts(&self) -> Vec<Chart> {
+        self.common_charts()
     }
 }

@@ -147,7 +147,7 @@ impl System {
 
     /// Buttons that inject faults into each server. They appear while the server is selected, or
     /// always for the server `featured`.
-    pub(crate) fn fault_buttons<A: Act + LinkAction>(
+    pub fn fault_buttons<A: Act + LinkAction>(
         &self,
         featured: Option<usize>,
     ) -> Vec<ActionButton<A>> {

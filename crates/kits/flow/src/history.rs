@@ -55,7 +55,7 @@ impl System {
         values
     }
 
-    /// `Readouts::level` at each tick since a moment, for a `sketch::Series`.
+    /// `Topic::level` at each tick since a moment, for a `sketch::Series`.
     pub fn levels(&self, since: Micros) -> Vec<(Micros, f64)> {
         let ticks = self.ticks_since(since);
         let levels = self

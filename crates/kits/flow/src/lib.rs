@@ -12,11 +12,11 @@
 //! time.
 
 mod actions;
-mod adapter;
 mod arrivals;
 mod history;
 mod import;
 pub mod message_queue;
+mod own;
 pub mod queueing;
 mod readouts;
 mod station;
@@ -29,14 +29,14 @@ mod traffic;
 mod world;
 
 pub use actions::{Act, Common, MAX_BURST_SIZE, MAX_SLOWDOWN, RecentAction};
-pub use adapter::Own;
 pub use import::TIMES;
+pub use own::Own;
 pub use readouts::queueing_theory;
 pub use station::{Health, Job, Station};
 pub use stats::{Counts, TICK};
-pub use subject_info::SubjectInfo;
+pub use subject_info::{SubjectInfo, find, followable};
 pub use system::{Hop, Outcome, Place, Request, RequestKind, SubjectKind, System};
 pub use timer::Timer;
-pub use topic::{Actions, Drawing, Readouts, Simulation, Subjects, Topic};
-pub use traffic::{Distribution, HasTraffic, Pattern, Traffic};
+pub use topic::Topic;
+pub use traffic::{Distribution, HasTraffic, Pattern, SHARED_TRAFFIC, Traffic};
 pub use world::{ACTION_NOTE_DURATION, Lane, World};

@@ -4,7 +4,7 @@
 //! of decimals, its unit, and a label that continues the sentence after the number.
 
 use crate::stats::{Counts, TICKS_PER_SECOND};
-use crate::{Distribution, Pattern, System, Traffic, queueing};
+use crate::{Distribution, Lane, Pattern, System, Topic, Traffic, World, queueing};
 use draw::chart::{Axis, Chart, Series};
 use draw::scene::Token;
 use explainer::Readout;
@@ -28,11 +28,39 @@ pub fn queueing_theory(traffic: Traffic, share: f64, slots: usize, label: &str) 
     Some(Readout::number("theory", Some(work_ms * (1.0 + wait)), 0, "ms", &label))
 }
 
-/// The keys of the readouts that mean something only if requests go to stations.
-pub const ABOUT_STATIONS: [&str; 6] =
-    ["throughput", "busy", "inside", "queued", "failed", "wasted"];
+impl<T: Topic> World<T> {
+    /// The topic's readouts, followed by those that all topics on this kit have.
+    pub fn with_common_readouts(&self, mut all: Vec<Readout>) -> Vec<Readout> {
+        let system = &self.first().system;
+        all.extend(readouts(system));
+        // Queueing theory assumes the traffic of the settings.
+        if self.has_imported_arrivals() {
+            all.retain(|readout| readout.key != "theory");
+        }
+        // A readout without a label is not shown.
+        for readout in &mut all {
+            if !T::HAS_STATIONS && ABOUT_STATIONS.contains(&readout.key) {
+                readout.label.clear();
+            }
+        }
+        if let Some(second) = self.lanes.get(1) {
+            all.extend(second_lane(system, &second.system));
+        }
+        all
+    }
 
-pub fn readouts(system: &System) -> Vec<Readout> {
+    /// The time-series charts of the first lane.
+    pub fn common_charts(&self) -> Vec<Chart> {
+        let Lane { topic, system } = self.first();
+        let (level_name, _) = topic.level(system);
+        charts(system, &topic.lane_name(), level_name)
+    }
+}
+
+/// The keys of the readouts that mean something only if requests go to stations.
+const ABOUT_STATIONS: [&str; 6] = ["throughput", "busy", "inside", "queued", "failed", "wasted"];
+
+fn readouts(system: &System) -> Vec<Readout> {
     let stats = &system.stats;
     let total = stats.total;
     let seconds = system.now as f64 / SECOND as f64;
@@ -80,7 +108,7 @@ pub fn readouts(system: &System) -> Vec<Readout> {
 }
 
 /// The main readouts of the second simulated variant (lane), for lessons that compare two variants.
-pub fn second_lane(first: &System, system: &System) -> [Readout; 4] {
+fn second_lane(first: &System, system: &System) -> [Readout; 4] {
     let means = first.stats.latency.mean().zip(system.stats.latency.mean());
     let lead_ms = means.map(|(first, second)| (first as f64 - second as f64) / MS as f64);
     [
@@ -100,8 +128,8 @@ impl System {
 }
 
 /// Builds one lane's time-series charts. `lane` is its name, and `level` names the metric from
-/// `Readouts::level`.
-pub fn charts(system: &System, lane: &str, level: &str) -> Vec<Chart> {
+/// `Topic::level`.
+fn charts(system: &System, lane: &str, level: &str) -> Vec<Chart> {
     let stats = &system.stats;
     // A line with one point at the end of each second, which is counted from 1.
     let line = |name: &str, ink, value: &dyn Fn(usize) -> Option<f64>| {

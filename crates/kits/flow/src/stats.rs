@@ -2,7 +2,7 @@
 
 use sim::{CowVec, MS, Micros, SECOND, histogram};
 
-/// The time between two snapshots, and between two calls of `Simulation::tick`.
+/// The time between two snapshots, and between two calls of `Topic::tick`.
 pub const TICK: Micros = 100 * MS;
 pub const TICKS_PER_SECOND: usize = (SECOND / TICK) as usize;
 
@@ -25,7 +25,7 @@ pub struct Counts {
 pub struct Tick {
     /// The counts from the start of the run to the end of this tick.
     pub total: Counts,
-    /// The value of `Readouts::level` at the end of this tick, multiplied by 100.
+    /// The value of `Topic::level` at the end of this tick, multiplied by 100.
     pub level: u32,
 }
 

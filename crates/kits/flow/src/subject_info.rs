@@ -1,8 +1,8 @@
 //! Names and states of the objects that the reader can point at, for tooltips and screen readers.
 
-use crate::{Health, Place, System};
+use crate::{Health, Lane, Place, System, Topic, World};
 use draw::scene::{Subject, Token};
-use explainer::grouped;
+use explainer::{Subjects, grouped};
 
 pub struct SubjectInfo {
     pub subject: Subject,
@@ -32,6 +32,38 @@ impl SubjectInfo {
             state,
             hue,
         }
+    }
+}
+
+/// The entry of `subjects` that describes `subject`.
+pub fn find(subjects: Vec<SubjectInfo>, subject: Subject) -> Option<SubjectInfo> {
+    subjects.into_iter().find(|info| info.subject == subject)
+}
+
+/// For `Subjects::followable`: all but the clients.
+pub fn followable(subjects: Vec<SubjectInfo>) -> Vec<Subject> {
+    let all = subjects.into_iter().map(|info| info.subject);
+    all.filter(|subject| *subject != Place::Clients.subject()).collect()
+}
+
+impl<T: Topic> World<T>
+where
+    Self: Subjects,
+{
+    /// For `Subjects::describe`: the totals of each lane, and the first few objects.
+    pub fn description(&self) -> String {
+        let lane = |Lane { topic, system }: &Lane<T>| {
+            let name = topic.lane_name();
+            let total = system.stats.total;
+            format!(
+                "{name}: of {} attempts, {} passed, {} were refused and {} failed.",
+                total.sent, total.good, total.refused, total.failed
+            )
+        };
+        let subjects =
+            self.followable().into_iter().take(8).filter_map(|subject| self.about(subject));
+        let sentences: Vec<String> = self.lanes.iter().map(lane).chain(subjects).collect();
+        sentences.join(" ")
     }
 }
 

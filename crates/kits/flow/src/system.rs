@@ -139,7 +139,7 @@ pub struct System {
     #[derive_where(skip)]
     pub(crate) station_noun: &'static str,
     pub(crate) troubles: Vec<Trouble>,
-    pub(crate) violations: Violations,
+    pub violations: Violations,
     /// The latest moves of requests, the oldest first.
     pub hops: VecDeque<Hop>,
     /// New log events, buffered until `World` collects them.
@@ -203,7 +203,7 @@ impl System {
         self.now.is_multiple_of(SECOND)
     }
 
-    /// Schedules a call to `Simulation::timer` in `after` microseconds.
+    /// Schedules a call to `Topic::timer` in `after` microseconds.
     pub fn set_timer(&mut self, after: Micros, timer: impl Timer, request: Request) {
         self.agenda.schedule(self.now + after, Due::Timer(timer.id(), request));
     }
@@ -288,7 +288,7 @@ impl System {
         self.answer(request, Outcome::Refused);
     }
 
-    /// Sends a request to server `index`. `Simulation::served` is called exactly once with the
+    /// Sends a request to server `index`. `Topic::served` is called exactly once with the
     /// outcome.
     pub fn submit(&mut self, request: Request, from: Place, index: usize) {
         self.hop(request, from, Place::Station(index));

@@ -1,6 +1,6 @@
 //! The kinds of timer that a topic can set.
 
-/// The type of `Simulation::Timer`. Pending timers are stored by id, so that `System` is the same
+/// The type of `Topic::Timer`. Pending timers are stored by id, so that `System` is the same
 /// code for all topics.
 pub trait Timer: Sized {
     /// The digests of runs depend on this number.

@@ -1,6 +1,6 @@
 //! The traffic settings, which all request-flow explainers share.
 
-use explainer::{Millis, Percent, Seconds};
+use explainer::{Millis, Percent, Seconds, SharedInput};
 use sim::{MS, Micros, SECOND};
 
 explainer::choice! {
@@ -27,9 +27,11 @@ explainer::choice! {
 
 /// The URL parameter that stores imported arrival times.
 pub const OWN_TIMES: &str = "own-times";
-/// The URL parameters that describe the request traffic.
-pub const KEYS: &[&str] =
-    &["rate", "arrivals", "work", "service", "users", "heavy", "span", OWN_TIMES];
+/// The URL parameters that describe the request traffic, for `Explainer::SHARED_INPUT`.
+pub const SHARED_TRAFFIC: SharedInput = SharedInput {
+    name: "traffic",
+    keys: &["rate", "arrivals", "work", "service", "users", "heavy", "span", OWN_TIMES],
+};
 
 /// Defines a topic's settings struct from the given fields plus the shared traffic settings.
 /// `traffic(…)` sets the traffic defaults.

@@ -5,11 +5,11 @@ use crate::stats::{TICK, Tick};
 use crate::system::Due;
 use crate::{
     Act, Common, HasTraffic, MAX_BURST_SIZE, Outcome, Own, RecentAction, Request, RequestKind,
-    Simulation, System, Timer, Topic,
+    System, Timer, Topic,
 };
 use derive_where::derive_where;
 use explainer::words::within;
-use explainer::{Event, Tone};
+use explainer::{Event, Simulation, Tone};
 use sim::Micros;
 use sim::time::ms;
 use std::rc::Rc;
@@ -25,11 +25,11 @@ pub struct Lane<T> {
 
 #[derive(Clone)]
 #[derive_where(Hash)]
-pub struct World<T: Simulation> {
+pub struct World<T: Topic> {
     pub lanes: Vec<Lane<T>>,
     pub(crate) arrivals: Arrivals,
     /// The event log, which covers only the first simulated variant (lane).
-    pub(crate) events: Rc<Vec<Event>>,
+    events: Rc<Vec<Event>>,
     last_action: Micros,
     /// The latest action, and the index of its event.
     #[derive_where(skip)]
@@ -104,8 +104,12 @@ impl System {
     }
 }
 
-impl<T: Topic> World<T> {
-    pub fn build(settings: &T::Settings, seed: u64, own: &Own<T>) -> World<T> {
+impl<T: Topic> Simulation for World<T> {
+    type Settings = T::Settings;
+    type Action = T::Action;
+    type Data = Own<T>;
+
+    fn new(settings: &T::Settings, seed: u64, own: &Own<T>) -> World<T> {
         let lane = |settings| {
             let (station_noun, _) = T::NOUNS;
             let mut system = System::new(seed, station_noun);
@@ -120,6 +124,34 @@ impl<T: Topic> World<T> {
         world
     }
 
+    fn advance(&mut self, to: Micros) {
+        while self.arrivals.next <= to {
+            let request = self.arrivals.take();
+            self.send(request);
+        }
+        for (index, lane) in self.lanes.iter_mut().enumerate() {
+            lane.advance(to);
+            if index == 0 && !lane.system.news.is_empty() {
+                Rc::make_mut(&mut self.events).append(&mut lane.system.news);
+            }
+            lane.system.news.clear();
+        }
+    }
+
+    fn events(&self) -> &[Event] {
+        &self.events
+    }
+
+    /// The moment at which the run stops, unless the reader acts again.
+    fn settled(&self) -> Micros {
+        let traffic = self.arrivals.traffic;
+        let last_imported = self.arrivals.own.last().map_or(0, |&(at_ms, _)| ms(at_ms.into()));
+        let run_length = traffic.run_length.micros().min(traffic.latest());
+        last_imported.max(self.last_action + run_length)
+    }
+}
+
+impl<T: Topic> World<T> {
     /// The primary simulated variant, which supplies the captions, the checks and most readouts.
     pub fn first(&self) -> &Lane<T> {
         &self.lanes[0]
@@ -133,11 +165,6 @@ impl<T: Topic> World<T> {
     /// rate.
     pub fn has_imported_arrivals(&self) -> bool {
         !self.arrivals.own.is_empty()
-    }
-
-    /// The events of the first lane so far, the oldest first.
-    pub fn events(&self) -> &[Event] {
-        &self.events
     }
 
     /// The action that the note should describe, because the regular traffic would hide it. The
@@ -166,20 +193,6 @@ impl<T: Topic> World<T> {
             requests.push(arrivals.take());
         }
         requests
-    }
-
-    pub fn advance(&mut self, to: Micros) {
-        while self.arrivals.next <= to {
-            let request = self.arrivals.take();
-            self.send(request);
-        }
-        for (index, lane) in self.lanes.iter_mut().enumerate() {
-            lane.advance(to);
-            if index == 0 && !lane.system.news.is_empty() {
-                Rc::make_mut(&mut self.events).append(&mut lane.system.news);
-            }
-            lane.system.news.clear();
-        }
     }
 
     fn send(&mut self, request: Request) {
@@ -211,7 +224,13 @@ impl<T: Topic> World<T> {
         Ok(())
     }
 
-    pub fn act(&mut self, action: &T::Action) -> Result<(), String> {
+    /// For `Actions::act`. `perform` applies the topic's own actions to one lane, or says why that
+    /// is impossible. It also gets the `Common` actions, after they have been applied.
+    pub fn apply(
+        &mut self,
+        action: &T::Action,
+        perform: impl Fn(&mut T, &mut System, &T::Action) -> Result<(), String>,
+    ) -> Result<(), String> {
         let now = self.now();
         if let Some(Common::Burst(size)) = action.common() {
             self.send_burst(size)?;
@@ -224,7 +243,7 @@ impl<T: Topic> World<T> {
                 Some(Common::Slow(number, factor)) => system.slow_down(number, factor),
                 _ => Ok(()),
             };
-            let done = done.and_then(|()| topic.act(system, action));
+            let done = done.and_then(|()| perform(topic, system, action));
             system.note_trouble();
             // Only an error in the first lane is reported. Other lanes skip an action that they
             // cannot apply.
@@ -236,13 +255,5 @@ impl<T: Topic> World<T> {
         self.logged_action = Some((action.clone(), self.events.len()));
         self.advance(now);
         Ok(())
-    }
-
-    /// The moment at which the run stops, unless the reader acts again.
-    pub fn end(&self) -> Micros {
-        let traffic = self.arrivals.traffic;
-        let last_imported = self.arrivals.own.last().map_or(0, |&(at_ms, _)| ms(at_ms.into()));
-        let run_length = traffic.run_length.micros().min(traffic.latest());
-        last_imported.max(self.last_action + run_length)
     }
 }

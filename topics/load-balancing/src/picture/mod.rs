@@ -19,11 +19,12 @@ mod sessions;
 mod wires;
 
 use crate::pool::Pool;
+use crate::{Settings, World};
 use draw::scene::Scene;
-use explainer::{Part, View};
-use flow::{Drawing, World};
+use explainer::{Drawing, Part, View};
 use lane::Lane;
 use layout::Layout;
+use sim::Micros;
 use sketch::Sketch;
 
 /// The optional parts that are drawn: those that are asked for, and those that the run is about.
@@ -80,20 +81,21 @@ explainer::parts! {
     }
 }
 
-impl Drawing for Pool {
+impl Drawing<Settings> for World {
+    type ViewCache = ();
     const PARTS: &'static [Part] = Extra::PARTS;
 
-    fn scene(world: &World<Pool>, view: &View) -> Scene {
+    fn scene(&self, _at: Micros, view: &View, _view_cache: &mut ()) -> Scene {
         let mut sketch = Sketch::new(view);
-        let shown = Shown::of(&world.first().topic, view);
-        let drawn = match world.lanes.as_slice() {
+        let shown = Shown::of(&self.first().topic, view);
+        let drawn = match self.lanes.as_slice() {
             [_, second] if view.parts.has(Extra::HideFirstLane) => std::slice::from_ref(second),
             [first, _] if view.parts.has(Extra::HideSecondLane) => std::slice::from_ref(first),
             all => all,
         };
-        let layout = Layout::new(&sketch, world.first(), drawn.len(), shown);
+        let layout = Layout::new(&sketch, self.first(), drawn.len(), shown);
         let longest_queue =
-            world.lanes.iter().map(|lane| lane.topic.longest_queue).max().unwrap_or(0);
+            self.lanes.iter().map(|lane| lane.topic.longest_queue).max().unwrap_or(0);
         let lanes: Vec<_> = drawn
             .iter()
             .zip(&layout.lanes)
@@ -106,7 +108,7 @@ impl Drawing for Pool {
             })
             .collect();
 
-        let arriving = clients::Arriving::of(world);
+        let arriving = clients::Arriving::of(self);
         for lane in &lanes {
             heading::draw(&mut sketch, lane);
             wires::draw(&mut sketch, lane);
@@ -133,7 +135,7 @@ impl Drawing for Pool {
             heading::draw_legend(&mut sketch, layout.legend, first);
         }
         if !layout.note.is_empty() {
-            note::draw(&mut sketch, layout.note, &lanes, world.recent_action());
+            note::draw(&mut sketch, layout.note, &lanes, self.recent_action());
         }
         sketch.finish()
     }

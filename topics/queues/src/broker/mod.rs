@@ -18,10 +18,11 @@ use crate::readouts::Invariant;
 use crate::records::{Ending, Entry, Mishap, Records, WorkerLog};
 use crate::settings::{Ack, Action, BrokerKind, MOST_WORKERS, Overflow, Settings};
 use explainer::Tone;
+use explainer::settings::Choice;
 
 use explainer::words::count;
 use flow::message_queue::{Message, Queue, QueueType};
-use flow::{Health, Outcome, Place, Request, RequestKind, Simulation, System};
+use flow::{Health, Outcome, Place, Request, RequestKind, System, Topic};
 use sim::{Micros, SECOND};
 use std::collections::VecDeque;
 
@@ -66,11 +67,12 @@ pub struct Broker {
     pub records: Records,
 }
 
-impl Simulation for Broker {
+impl Topic for Broker {
     type Settings = Settings;
     type Action = Action;
     type Setup = ();
     type Timer = Timer;
+    const NOUNS: (&'static str, &'static str) = ("Consumer", "message");
 
     fn lanes(settings: &Settings) -> Vec<Settings> {
         vec![settings.clone()]
@@ -106,6 +108,14 @@ impl Simulation for Broker {
     fn tick(&mut self, system: &mut System) {
         self.autoscale(system);
         self.pump(system);
+    }
+
+    fn level(&self, system: &System) -> (&'static str, f64) {
+        ("waiting", self.backlog(system) as f64)
+    }
+
+    fn lane_name(&self) -> String {
+        self.settings.broker.label().into()
     }
 }
 

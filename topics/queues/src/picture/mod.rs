@@ -19,11 +19,11 @@ mod waits;
 mod workers;
 
 use crate::broker::Broker;
-use crate::settings::Settings;
+use crate::{Settings, World};
 use draw::motion::between;
 use draw::scene::Scene;
-use explainer::{Part, Parts, View};
-use flow::{Drawing, System, World};
+use explainer::{Drawing, Part, Parts, View};
+use flow::System;
 use layout::{Layout, Panel};
 use sim::{MS, Micros};
 use sketch::{Sketch, Text};
@@ -80,12 +80,13 @@ explainer::parts! {
     }
 }
 
-impl Drawing for Broker {
+impl Drawing<Settings> for World {
+    type ViewCache = ();
     const PARTS: &'static [Part] = Extra::PARTS;
 
-    fn scene(world: &World<Broker>, view: &View) -> Scene {
-        let flow::Lane { topic: broker, system, .. } = world.first();
-        let has_theory = !world.has_imported_arrivals();
+    fn scene(&self, _at: Micros, view: &View, _view_cache: &mut ()) -> Scene {
+        let flow::Lane { topic: broker, system, .. } = self.first();
+        let has_theory = !self.has_imported_arrivals();
         let moment = Moment {
             broker,
             settings: &broker.settings,
@@ -129,7 +130,7 @@ impl Drawing for Broker {
             ledger_line = None;
         }
         let about_panel = panel_notes.into_iter().next();
-        let recent = world.recent_action();
+        let recent = self.recent_action();
         if let Some((text, target)) =
             recent.and_then(|recent| notes::about_action(&sketch, moment, &layout, &recent))
         {

@@ -9,7 +9,7 @@ use crate::subjects::{PASSED, REFUSED, REQUESTS};
 use crate::trail::{self, Batch, Marks};
 use draw::scene::{Ink, Token};
 use explainer::{Parts, grouped};
-use flow::{Readouts, TICK};
+use flow::{TICK, Topic};
 use sim::{Micros, SECOND};
 use sketch::sizes::{HAIRLINE, LINE_HEIGHT, MEDIUM, THIN};
 use sketch::{Area, Em, Path, Place, Point, Sketch, Style, Text, TimeScale, Track, WIRE, tint};

@@ -21,12 +21,12 @@ mod stage;
 mod users;
 
 use crate::gateways::Gateways;
+use crate::{Settings, World};
 use draw::scene::Scene;
-use explainer::{Part, View};
-use flow::Drawing;
+use explainer::{Drawing, Part, View};
+use sim::Micros;
 use sketch::{Sketch, Track};
 
-type World = flow::World<Gateways>;
 type Lane = flow::Lane<Gateways>;
 
 explainer::parts! {
@@ -37,26 +37,27 @@ explainer::parts! {
     }
 }
 
-impl Drawing for Gateways {
+impl Drawing<Settings> for World {
+    type ViewCache = ();
     const PARTS: &'static [Part] = Extra::PARTS;
 
-    fn scene(world: &World, view: &View) -> Scene {
+    fn scene(&self, _at: Micros, view: &View, _view_cache: &mut ()) -> Scene {
         let mut sketch = Sketch::new(view);
-        let lane = world.first();
+        let lane = self.first();
         let gateways = lane.topic.settings.gateways;
-        let users = users::count(world);
+        let users = users::count(self);
         let response = headers::row(&sketch).only_if(view.parts.has(Extra::Headers));
         let [area, response] = sketch.stage().rows(sketch.space.small, [Track::rest(), response]);
-        match world.lanes.len() {
+        match self.lanes.len() {
             1 if gateways > 1 => fleet::draw(&mut sketch, area, lane, view.parts, users),
             1 if users == 1 || stage::can_show_neighbour(&sketch, lane, users) => {
-                stage::draw(&mut sketch, area, world, view.parts, users)
+                stage::draw(&mut sketch, area, self, view.parts, users)
             }
             1 => users::draw(&mut sketch, area, lane, users),
             2 if gateways == 1 && users == 1 && stage::has_room_for_two(&sketch, area) => {
-                stage::draw_two(&mut sketch, area, world)
+                stage::draw_two(&mut sketch, area, self)
             }
-            _ => rows::draw_lanes(&mut sketch, area, &world.lanes, users),
+            _ => rows::draw_lanes(&mut sketch, area, &self.lanes, users),
         }
         if !response.is_empty() {
             headers::draw(&mut sketch, response, lane);

@@ -22,9 +22,10 @@ mod tree;
 
 use crate::calls::Calls;
 use crate::records::NAMES;
+use crate::{Settings, World};
 use draw::scene::Scene;
-use explainer::{Part, Parts, View};
-use flow::{Drawing, HasTraffic, Pattern, System, World};
+use explainer::{Drawing, Part, Parts, View};
+use flow::{HasTraffic, Pattern, System};
 use sim::Micros;
 use sketch::{Area, Em, Point, Size, Sketch, Track};
 
@@ -122,24 +123,22 @@ explainer::parts! {
     }
 }
 
-impl Drawing for Calls {
+impl Drawing<Settings> for World {
+    type ViewCache = ();
     const PARTS: &'static [Part] = Extra::PARTS;
 
-    fn scene(world: &World<Calls>, view: &View) -> Scene {
+    fn scene(&self, _at: Micros, view: &View, _view_cache: &mut ()) -> Scene {
         let mut sketch = Sketch::new(view);
-        let first = world.first();
-        let all = if view.parts.has(Extra::OnePanel) {
-            std::slice::from_ref(first)
-        } else {
-            &world.lanes
-        };
+        let first = self.first();
+        let all =
+            if view.parts.has(Extra::OnePanel) { std::slice::from_ref(first) } else { &self.lanes };
         let lane = Lane { calls: &first.topic, system: &first.system, all, parts: view.parts };
         let mut spots = Spots::default();
         let draw = if lane.is_alone() { draw_alone } else { lanes::draw };
         let note = draw(&mut sketch, lane, &mut spots);
 
         let about_action =
-            world.recent_action().and_then(|recent| notes::action(lane, &spots, &recent));
+            self.recent_action().and_then(|recent| notes::action(lane, &spots, &recent));
         if let Some((text, target)) = about_action.or_else(|| notes::choose(lane, &spots)) {
             sketch.note(note, text, target);
         }
