@@ -12,8 +12,8 @@ pub mod settings;
 mod subjects;
 pub mod verdicts;
 
-use cluster::Protocol;
-use explainer::{Meta, Related, Source};
+use explainer::{Diagram, Explainer, Meta, Related, Source, Strokes};
+use settings::Settings;
 use sim::MS;
 
 explainer::register!(World, listing::LISTING);
@@ -24,7 +24,7 @@ type Context<'a> = cluster::Context<'a, Rules>;
 #[derive(Clone, Hash)]
 pub struct Rules;
 
-impl Protocol for Rules {
+impl Explainer<Settings> for World {
     const META: Meta = Meta {
         slug: "cap",
         title: "CAP and consistency",
@@ -111,4 +111,6 @@ impl Protocol for Rules {
         ("Clocks: which write was the last?", "#/clocks"),
         ("Latency: why distance takes time", "#/latency?lesson=light.1"),
     ];
+    const DIAGRAM: Option<&'static dyn Diagram<Self>> = Some(&cluster::Sequence);
+    const STROKES: Option<&'static dyn Strokes<Self>> = Some(&cluster::Cutting(picture::places));
 }

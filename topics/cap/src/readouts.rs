@@ -2,15 +2,14 @@
 
 use crate::model::{Design, Key, Operation, Version, trial};
 use crate::record::Call;
-use crate::verdicts::Invariant;
-use crate::verdicts::{Guarantee, is_broken, verdict};
-use crate::{Rules, World};
-use cluster::{NodeId, Readouts};
-use explainer::{Check, Ranked, Readout};
+use crate::verdicts::{Guarantee, Invariant, is_broken, verdict};
+use crate::{Settings, World};
+use cluster::NodeId;
+use explainer::{Check, Ranked, Readout, Readouts};
 use histories::order::Verdict;
 use sim::Micros;
 
-impl Readouts for Rules {
+impl Readouts<Settings> for World {
     const RANKING: &'static [Ranked] = &[
         Ranked::lower_is_better("stale", "stale reads"),
         Ranked::lower_is_better("unanswered", "unanswered requests"),
@@ -19,20 +18,20 @@ impl Readouts for Rules {
         Ranked::neutral("answered", "answered requests"),
     ];
 
-    fn readouts(world: &World) -> Vec<Readout> {
-        let calls = &world.record.calls;
+    fn readouts(&self) -> Vec<Readout> {
+        let calls = &self.record.calls;
         let shown = |version: Version| (f64::from(version.value), version.value.to_string());
         let answered = calls.iter().filter(|call| call.answer().is_some()).count();
         let last_read =
             calls.iter().rfind(|call| !call.is_write()).filter(|call| call.ended().is_some());
         let last_read = last_read.map(|call| call.answer().map_or((-1.0, "timeout".into()), shown));
         let broken =
-            Guarantee::ALL.into_iter().filter(|guarantee| is_broken(world, *guarantee)).count();
+            Guarantee::ALL.into_iter().filter(|guarantee| is_broken(self, *guarantee)).count();
         let frankfurt =
-            world.node(world.settings.replicas() - 1).map(|replica| shown(replica.version(Key::X)));
+            self.node(self.settings.replicas() - 1).map(|replica| shown(replica.version(Key::X)));
         let stale = calls
             .iter()
-            .filter(|call| !call.is_write() && world.record.write_missed_by(call).is_some());
+            .filter(|call| !call.is_write() && self.record.write_missed_by(call).is_some());
         vec![
             Readout::count(
                 "unanswered",
@@ -42,12 +41,12 @@ impl Readouts for Rules {
             Readout::count("broken", broken, "guarantees are broken"),
             Readout::ms(
                 "write-latency",
-                mean_latency(world, Call::is_write),
+                mean_latency(self, Call::is_write),
                 "for a write, on average",
             ),
             Readout::ms(
                 "read-latency",
-                mean_latency(world, |call| !call.is_write()),
+                mean_latency(self, |call| !call.is_write()),
                 "for a read, on average",
             ),
             Readout::count("answered", answered, "requests were answered"),
@@ -68,13 +67,13 @@ impl Readouts for Rules {
     }
 
     /// A check either holds or is broken, so an undecided guarantee is not among them.
-    fn checks(world: &World) -> Vec<Check> {
+    fn checks(&self) -> Vec<Check> {
         let mut claims = vec![Invariant::Available.claim()];
         let decided = Guarantee::ALL
             .into_iter()
-            .filter(|guarantee| verdict(world, *guarantee) != Verdict::Undecided);
+            .filter(|guarantee| verdict(self, *guarantee) != Verdict::Undecided);
         claims.extend(decided.map(Guarantee::claim));
-        world.violations.checks(&claims)
+        self.violations.checks(&claims)
     }
 }
 

@@ -5,7 +5,7 @@ use crate::replicas::{self, Report};
 use crate::settings::Action;
 use crate::verdicts::{self, Verdicts};
 use crate::{Rules, World, clients, subjects};
-use cluster::{Fault, NodeId, Simulation};
+use cluster::{Fault, Label, NodeId, Protocol, Status};
 use explainer::Tone;
 use sim::Micros;
 
@@ -95,10 +95,11 @@ impl Call {
     }
 }
 
-impl Simulation for Rules {
+impl Protocol for Rules {
     type Action = Action;
     type Alarm = clients::Alarm;
     type Record = Record;
+    const NODE: &'static str = "replica";
 
     fn open(world: &mut World) {
         world.log_event(
@@ -131,6 +132,14 @@ impl Simulation for Rules {
 
     fn is_calm(world: &World) -> bool {
         !replicas::will_resend(world)
+    }
+
+    fn label(message: &Self::Message) -> Label {
+        subjects::label(message)
+    }
+
+    fn status(world: &World, id: NodeId, node: &Self::Node) -> Status {
+        subjects::status(world, id, node)
     }
 }
 

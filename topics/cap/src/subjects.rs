@@ -2,71 +2,86 @@
 
 use crate::model::{Design, FIRST, Key, Message, Operation, Replica, Request};
 use crate::record::{Call, Outcome, assignment};
-use crate::{Rules, World};
-use cluster::{Label, NodeId, Status, Subjects};
-use draw::scene::Token;
-use explainer::Tone;
+use crate::{Settings, World};
+use cluster::{Label, NodeId, Status};
+use draw::scene::{Subject, Token};
 use explainer::words::milliseconds;
+use explainer::{SubjectInfo, Subjects, Tone};
+use sim::Micros;
 
-impl Subjects for Rules {
-    const NODE: &'static str = "replica";
+impl Subjects<Settings> for World {
+    const KINDS: &'static [&'static str] = cluster::SubjectKind::KEYS;
 
-    fn heading(world: &World) -> String {
-        let unanswered = world.record.calls.iter().filter(|call| call.has_timed_out()).count();
-        let name = design_name(world.settings.design());
-        format!("{name}: {unanswered} of {} requests got no answer", world.record.calls.len())
+    fn followable(&self) -> Vec<Subject> {
+        self.nodes_and_clients()
     }
 
-    fn status(world: &World, id: NodeId, _replica: &Replica) -> Status {
-        role(world, id).map_or(Status::plain("running"), |role| Status::marked(role, Token::Blue))
+    fn subject_info(&self, subject: Subject) -> Option<SubjectInfo> {
+        self.info(subject, facts)
     }
 
-    fn facts(world: &World, id: NodeId, replica: &Replica) -> Vec<String> {
-        let mut facts = vec![format!("in {}", world.settings.city(id).name())];
-        facts.extend(
-            world.record.keys().iter().map(|key| assignment(*key, replica.version(*key).value)),
-        );
-        let held = replica.held().iter();
-        facts.extend(held.map(|update| {
-            format!("holds back {}", assignment(update.request.key, update.version.value))
-        }));
-        facts
+    fn describe(&self, _at: Micros) -> String {
+        let unanswered = self.record.calls.iter().filter(|call| call.has_timed_out()).count();
+        let name = design_name(self.settings.design());
+        self.description(&format!(
+            "{name}: {unanswered} of {} requests got no answer",
+            self.record.calls.len()
+        ))
     }
 
-    /// A message has the colour of the region in which its request began.
-    fn label(message: &Message) -> Label {
-        let words = |request: &Request, of_x, of_y| if request.key == Key::X { of_x } else { of_y };
-        let ask = |request: &Request, of_x, of_y| {
-            Label::request(words(request, of_x, of_y), hue(request.via))
-        };
-        let reply = |request: &Request, of_x, of_y| {
-            Label::reply(words(request, of_x, of_y), hue(request.via))
-        };
-        match message {
-            Message::Forward(request @ Request { operation: Operation::Write(value), .. }) => {
-                ask(request, "write x=#", "write y=#").of(*value)
-            }
-            Message::Forward(request @ Request { operation: Operation::Claim(value), .. }) => {
-                ask(request, "claim x=#", "claim y=#").of(*value)
-            }
-            Message::Refuse(request) => ask(request, "refuse", "refuse"),
-            Message::Forward(request) => ask(request, "read x", "read y"),
-            Message::Query(request) => ask(request, "ask x", "ask y"),
-            Message::Answer(request, version) if request.operation.is_refused_by(*version) => {
-                reply(request, "refused", "refused")
-            }
-            Message::Answer(request, _) if request.operation.value().is_some() => {
-                reply(request, "ack", "ack")
-            }
-            Message::Answer(request, version) | Message::Has(request, version) => {
-                reply(request, "x=#", "y=#").of(version.value)
-            }
-            Message::Copy(updates) => match updates.as_slice() {
-                [update] => ask(&update.request, "x=#", "y=#").of(update.version.value),
-                _ => Label::request("# writes", Token::Pink).of(updates.len() as u32),
-            },
-            Message::Got(_) => Label::reply("ack", Token::Soft),
+    fn ink(&self, subject: Subject) -> Option<Token> {
+        self.node_ink(subject)
+    }
+}
+
+pub fn status(world: &World, id: NodeId, _replica: &Replica) -> Status {
+    role(world, id).map_or(Status::plain("running"), |role| Status::marked(role, Token::Blue))
+}
+
+fn facts(world: &World, id: NodeId, replica: &Replica) -> Vec<String> {
+    let mut facts = vec![format!("in {}", world.settings.city(id).name())];
+    facts.extend(
+        world.record.keys().iter().map(|key| assignment(*key, replica.version(*key).value)),
+    );
+    let held = replica.held().iter();
+    facts.extend(held.map(|update| {
+        format!("holds back {}", assignment(update.request.key, update.version.value))
+    }));
+    facts
+}
+
+/// A message has the colour of the region in which its request began.
+pub fn label(message: &Message) -> Label {
+    let words = |request: &Request, of_x, of_y| if request.key == Key::X { of_x } else { of_y };
+    let ask = |request: &Request, of_x, of_y| {
+        Label::request(words(request, of_x, of_y), hue(request.via))
+    };
+    let reply =
+        |request: &Request, of_x, of_y| Label::reply(words(request, of_x, of_y), hue(request.via));
+    match message {
+        Message::Forward(request @ Request { operation: Operation::Write(value), .. }) => {
+            ask(request, "write x=#", "write y=#").of(*value)
         }
+        Message::Forward(request @ Request { operation: Operation::Claim(value), .. }) => {
+            ask(request, "claim x=#", "claim y=#").of(*value)
+        }
+        Message::Refuse(request) => ask(request, "refuse", "refuse"),
+        Message::Forward(request) => ask(request, "read x", "read y"),
+        Message::Query(request) => ask(request, "ask x", "ask y"),
+        Message::Answer(request, version) if request.operation.is_refused_by(*version) => {
+            reply(request, "refused", "refused")
+        }
+        Message::Answer(request, _) if request.operation.value().is_some() => {
+            reply(request, "ack", "ack")
+        }
+        Message::Answer(request, version) | Message::Has(request, version) => {
+            reply(request, "x=#", "y=#").of(version.value)
+        }
+        Message::Copy(updates) => match updates.as_slice() {
+            [update] => ask(&update.request, "x=#", "y=#").of(update.version.value),
+            _ => Label::request("# writes", Token::Pink).of(updates.len() as u32),
+        },
+        Message::Got(_) => Label::reply("ack", Token::Soft),
     }
 }
 

@@ -5,9 +5,8 @@ use DesignChoice::{Anywhere, Causal, Chain, Leader, Majority};
 use cap::model::Operation;
 use cap::settings::{Action, DesignChoice, Settings};
 use cap::verdicts::{Guarantee, Invariant, is_broken, judge_within, verdict};
-use cap::{Rules, World, readouts, replicas};
-use cluster::Readouts;
-use explainer::SettingsSchema;
+use cap::{World, readouts, replicas};
+use explainer::{Actions, Readouts, SettingsSchema, Simulation};
 use histories::order::Verdict;
 use sim::random::stream;
 use sim::{MS, Micros, SECOND};
@@ -30,11 +29,11 @@ fn stormy_run(design_choice: DesignChoice, seed: u64) -> World {
             _ => Action::Read(id, key),
         };
         // A fault that is already there is refused.
-        let _ = world.act(&action);
+        let _ = world.act(world.now, &action);
         world.advance(world.now + Micros::from(random.below(120)) * MS);
     }
 
-    let _ = world.act(&Action::Heal);
+    let _ = world.act(world.now, &Action::Heal);
     world.advance(world.now + 30 * SECOND);
     world
 }
@@ -65,7 +64,7 @@ fn each_design_keeps_what_it_promises_and_no_more() {
 fn anywhere_run(actions: &[Action]) -> World {
     let mut world = World::build(&Settings { design_choice: Anywhere, ..Settings::new() }, 1);
     for action in actions {
-        world.act(action).expect("an action");
+        world.act(world.now, action).expect("an action");
         world.advance(world.now + 200 * MS);
     }
     world
@@ -80,8 +79,7 @@ fn a_search_that_reaches_its_limit_leaves_the_guarantee_undecided() {
         Action::Read(3, x()),
         Action::Read(2, x()),
     ]);
-    let is_listed =
-        |world: &World| Rules::checks(world).iter().any(|check| check.key == "sequential");
+    let is_listed = |world: &World| world.checks().iter().any(|check| check.key == "sequential");
     let read = world.record.calls[2];
     judge_within(&mut world, &read, 0, 0);
     assert!(is_broken(&world, Guarantee::Linearizable));
@@ -89,7 +87,7 @@ fn a_search_that_reaches_its_limit_leaves_the_guarantee_undecided() {
     assert_eq!(verdict(&world, Guarantee::Causal), Verdict::Holds);
     assert!(!is_listed(&world));
 
-    world.act(&Action::Read(2, x())).expect("a read");
+    world.act(world.now, &Action::Read(2, x())).expect("a read");
     assert_eq!(verdict(&world, Guarantee::Sequential), Verdict::Holds);
     assert!(is_listed(&world));
 }
@@ -122,10 +120,10 @@ fn the_table_of_designs_says_what_a_request_really_takes() {
             let delay_distribution = cluster::DelayDistribution::Constant;
             let mut world =
                 World::build(&Settings { design_choice, delay_distribution, ..Settings::new() }, 1);
-            world.act(fault).expect("a fault");
+            world.act(world.now, fault).expect("a fault");
             let foretold = readouts::cost(&world, world.settings.design(), via, operation);
             let request = if operation == Operation::Read { Action::Read } else { Action::Write };
-            world.act(&request(u32::from(via) + 1, "x".into())).expect("a request");
+            world.act(world.now, &request(u32::from(via) + 1, "x".into())).expect("a request");
             world.advance(SECOND);
             assert_eq!(
                 world.record.calls[0].latency(),
@@ -169,7 +167,8 @@ fn every_design_meets_the_same_automatic_requests() {
 #[test]
 fn a_request_past_the_limit_is_refused() {
     let mut world = World::build(&Settings::new(), 1);
-    let results: Vec<_> = (0..129).map(|_| world.act(&Action::Write(1, "x".into()))).collect();
+    let results: Vec<_> =
+        (0..129).map(|_| world.act(world.now, &Action::Write(1, "x".into()))).collect();
     assert!(results[..128].iter().all(Result::is_ok));
     assert!(results[128].as_ref().is_err_and(|why| why.contains("at most 128")));
 }

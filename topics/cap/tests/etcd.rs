@@ -4,7 +4,7 @@
 use super::runs;
 use cap::World;
 use cap::settings::{Action, Settings};
-use explainer::SettingsSchema;
+use explainer::{Actions, SettingsSchema, Simulation};
 use sim::SECOND;
 use testkit::Json;
 
@@ -27,7 +27,7 @@ fn the_majority_answers_as_the_recorded_etcd() {
             };
 
             let before = world.record.calls.len();
-            world.act(&action).expect("a possible action");
+            world.act(world.now, &action).expect("a possible action");
             world.advance(world.now + SECOND);
             if let Some(call) = world.record.calls.get(before) {
                 let answer = call.answer().map(|version| u64::from(version.value));

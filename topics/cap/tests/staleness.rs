@@ -3,7 +3,7 @@
 use super::runs::value_of;
 use cap::World;
 use cap::settings::{Action, Settings};
-use explainer::SettingsSchema;
+use explainer::{Actions, SettingsSchema};
 
 #[test]
 fn a_follower_answers_alone_exactly_up_to_the_bound() {
@@ -28,6 +28,6 @@ fn a_follower_that_has_never_heard_from_the_leader_does_not_answer() {
 
 #[test]
 fn a_bound_without_a_leader_is_refused() {
-    let result = World::build(&Settings::new(), 1).act(&Action::ReadWithin(3, "x".into(), 100));
+    let result = World::build(&Settings::new(), 1).act(0, &Action::ReadWithin(3, "x".into(), 100));
     assert!(result.is_err_and(|why| why.contains("Single leader")));
 }

@@ -1,72 +1,80 @@
 //! The reader's actions and their buttons. Generic faults, such as crashes and partitions, are in
 //! the `cluster` crate.
 
+use crate::World;
 use crate::member::{self, Body};
 use crate::record::{self, Alarm, UpdateKind, active};
 use crate::settings::{Action, Setting, Settings};
 use crate::trace::{Request, Situation};
-use crate::{Rules, World};
-use cluster::{Actions, NodeId, id_of};
-use explainer::{ActionButton, Assignment, Tone};
+use cluster::{NodeId, id_of};
+use explainer::{ActionButton, Actions, Assignment, Simulation, TextAction, Tone};
 use sim::{Micros, SECOND};
 
 pub const REQUEST_TIMEOUT: Micros = SECOND;
 
-impl Actions for Rules {
-    fn act(world: &mut World, action: &Action) -> Result<(), String> {
-        match *action {
-            Action::Rumour(number) => start_rumour(world, world.running_id(number)?),
-            Action::Join => join(world)?,
-            Action::Request(entry, owner) => {
-                let entry = world.running_id(entry)?;
-                let owner = id_of(owner, world.count())?;
-                forward_request(world, entry, owner);
-            }
-            _ => {}
-        }
-        Ok(())
+impl Actions<Settings> for World {
+    const TEXT_ACTIONS: &'static [TextAction] = &[cluster::CUT_OFF];
+
+    fn act(&mut self, at: Micros, action: &Action) -> Result<(), String> {
+        self.advance(at);
+        self.apply(action, perform)
     }
 
-    fn action_buttons(world: &World) -> Vec<ActionButton<Action>> {
+    fn action_buttons(&self) -> Vec<ActionButton<Action>> {
         let mut buttons = Vec::new();
         // Actions number the nodes from 1.
         let number_of = |id: NodeId| u32::from(id) + 1;
 
-        let middle_node = active(world).nth(active(world).count() / 2);
+        let middle_node = active(self).nth(active(self).count() / 2);
         if let Some((id, _)) = middle_node {
             buttons.push(ActionButton::new("Start a rumour", Action::Rumour(number_of(id)), 'r'));
             buttons.push(ActionButton::new("Crash a node", Action::Crash(number_of(id)), 'k'));
         }
 
         let not_overloaded =
-            || active(world).filter(|(id, _)| world.network.connection(*id).jitter_ms == 0);
+            || active(self).filter(|(id, _)| self.network.connection(*id).jitter_ms == 0);
         if let Some((id, _)) = not_overloaded().nth(not_overloaded().count() / 2) {
             let overload = Action::Jitter(number_of(id), 1000);
             buttons.push(ActionButton::new("Overload a node", overload, 'o'));
         }
-        if world.count() < world.settings.most_nodes() {
+        if self.count() < self.settings.most_nodes() {
             buttons.push(ActionButton::new("Add a node", Action::Join, 'j'));
         }
 
         // Each node has buttons of its own. In their labels, `@` becomes the node's name.
-        let key_owner = world.record.tracked.subject;
-        let request_label = format!("Ask @ for a key of {}", world.name(key_owner));
-        for (id, _) in active(world) {
+        let key_owner = self.record.tracked.subject;
+        let request_label = format!("Ask @ for a key of {}", self.name(key_owner));
+        for (id, _) in active(self) {
             let request = Action::Request(number_of(id), number_of(key_owner));
-            buttons.push(world.node_button(id, &request_label, request, 'q'));
+            buttons.push(self.node_button(id, &request_label, request, 'q'));
             let lossy = Action::Lossy(number_of(id), 30);
-            buttons.push(world.node_button(id, "Drop 30% of @’s messages", lossy, 'y'));
+            buttons.push(self.node_button(id, "Drop 30% of @’s messages", lossy, 'y'));
         }
+        buttons.extend(self.fault_buttons());
         buttons
     }
 
-    fn present_values(world: &World) -> Vec<Assignment> {
-        vec![Setting::Nodes.to(world.count())]
+    fn present_values(&self) -> Vec<Assignment> {
+        vec![Setting::Nodes.to(self.count())]
     }
 
     fn latest(settings: &Settings) -> Micros {
         if settings.nodes > 100 { 60 * SECOND } else { 240 * SECOND }
     }
+}
+
+pub(crate) fn perform(world: &mut World, action: &Action) -> Result<(), String> {
+    match *action {
+        Action::Rumour(number) => start_rumour(world, world.running_id(number)?),
+        Action::Join => join(world)?,
+        Action::Request(entry, owner) => {
+            let entry = world.running_id(entry)?;
+            let owner = id_of(owner, world.count())?;
+            forward_request(world, entry, owner);
+        }
+        _ => {}
+    }
+    Ok(())
 }
 
 fn start_rumour(world: &mut World, id: NodeId) {

@@ -21,8 +21,8 @@ pub mod settings;
 mod subjects;
 mod trace;
 
-use cluster::Protocol;
-use explainer::{Correction, Meta, Source};
+use explainer::{Correction, Diagram, Explainer, Meta, Source, Strokes, Studies};
+use settings::Settings;
 use sim::MS;
 
 explainer::register!(World, listing::LISTING);
@@ -34,7 +34,7 @@ type Context<'a> = cluster::Context<'a, Rules>;
 #[derive(Clone, Hash)]
 pub struct Rules;
 
-impl Protocol for Rules {
+impl Explainer<Settings> for World {
     const META: Meta = Meta {
         slug: "gossip",
         title: "Gossip and failure detection",
@@ -102,4 +102,7 @@ impl Protocol for Rules {
             },
         ],
     };
+    const STUDIES: Option<&'static dyn Studies<Self>> = Some(&readouts::Sweeps);
+    const DIAGRAM: Option<&'static dyn Diagram<Self>> = Some(&cluster::Sequence);
+    const STROKES: Option<&'static dyn Strokes<Self>> = Some(&cluster::Cutting(picture::places));
 }

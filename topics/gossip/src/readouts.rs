@@ -1,15 +1,17 @@
 //! The checks, readouts and charts of a gossip run, with theoretical predictions for comparison.
 
+use crate::World;
 use crate::record::{UpdateKind, active, news_in_words};
 use crate::settings::{Action, Method, Settings};
 use crate::trace::phi;
-use crate::{Rules, World};
-use cluster::Readouts;
 use draw::chart::{Axis, Chart, Series};
 use draw::scene::Token;
 
 use explainer::sweep::Sweep;
-use explainer::{Check, Ranked, Readout, Seconds, SettingsSchema, Study, grouped};
+use explainer::{
+    Check, Ranked, Readout, Readouts, Run, Seconds, SettingsSchema, Simulation, Studies, Study,
+    grouped,
+};
 use sim::decimal::fixed;
 use sim::{Micros, SECOND, digest};
 
@@ -29,7 +31,7 @@ explainer::checks! {
     }
 }
 
-impl Readouts for Rules {
+impl Readouts<Settings> for World {
     const RANKING: &'static [Ranked] = &[
         Ranked::lower_is_better("undetected", "crash undetected for"),
         Ranked::lower_is_better("load", "messages/s per node"),
@@ -39,11 +41,11 @@ impl Readouts for Rules {
         Ranked::lower_is_better("false-suspicions", "false suspicions"),
     ];
 
-    fn readouts(world: &World) -> Vec<Readout> {
-        let record = &world.record;
-        let tracked = &world.record.tracked;
-        let settings = &world.settings;
-        let nodes = world.count() as f64;
+    fn readouts(&self) -> Vec<Readout> {
+        let record = &self.record;
+        let tracked = &self.record.tracked;
+        let settings = &self.settings;
+        let nodes = self.count() as f64;
         let theory = match settings.method {
             // Adds two 1 s periods: about one until the crashed node is pinged, and one until that
             // probe fails.
@@ -54,12 +56,12 @@ impl Readouts for Rules {
         let log = fixed(libm::log2(nodes), 1);
         let others = grouped(nodes as i64 - 1);
         let answered = record.requests.iter().filter(|is_answered| **is_answered).count();
-        let listed = world.node(0).map_or(0, |first| {
-            world.nodes().filter(|(id, _)| first.state(*id).is_listed()).count()
-        });
-        let heartbeats = phi::watched_member(world).map(|(_, arrivals)| arrivals);
+        let listed = self
+            .node(0)
+            .map_or(0, |first| self.nodes().filter(|(id, _)| first.state(*id).is_listed()).count());
+        let heartbeats = phi::watched_member(self).map(|(_, arrivals)| arrivals);
         // A false alarm has no crash from which to measure.
-        let detection_time = if world.is_up(tracked.subject) { None } else { tracked.declared };
+        let detection_time = if self.is_up(tracked.subject) { None } else { tracked.declared };
 
         vec![
             Readout::number(
@@ -76,7 +78,7 @@ impl Readouts for Rules {
             ),
             Readout::number(
                 "load",
-                load(world),
+                load(self),
                 1,
                 "",
                 &format!("messages per node and second; all to all: {others}"),
@@ -90,7 +92,7 @@ impl Readouts for Rules {
             Readout::count(
                 "know",
                 tracked.informed_count(),
-                &format!("nodes have heard {}", news_in_words(world)),
+                &format!("nodes have heard {}", news_in_words(self)),
             ),
             Readout::count(
                 "answered",
@@ -103,24 +105,24 @@ impl Readouts for Rules {
             Readout::count("missed", tracked.audience - tracked.informed_count(), ""),
             Readout::count("returns", record.returns, ""),
             Readout::count("listed", listed, ""),
-            Readout::number("phi", heartbeats.map(|arrivals| arrivals.phi(world.now)), 1, "", ""),
-            Readout::seconds("silence", heartbeats.map(|arrivals| arrivals.silence(world.now)), ""),
-            Readout::seconds("undetected", Some(record.time_undetected(world.now)), ""),
-            Readout::count("told", world.nodes().filter(|(_, node)| node.rumour > 0).count(), ""),
-            Readout::count("running", active(world).count(), ""),
+            Readout::number("phi", heartbeats.map(|arrivals| arrivals.phi(self.now)), 1, "", ""),
+            Readout::seconds("silence", heartbeats.map(|arrivals| arrivals.silence(self.now)), ""),
+            Readout::seconds("undetected", Some(record.time_undetected(self.now)), ""),
+            Readout::count("told", self.nodes().filter(|(_, node)| node.rumour > 0).count(), ""),
+            Readout::count("running", active(self).count(), ""),
         ]
     }
 
-    fn checks(world: &World) -> Vec<Check> {
-        world.violations.checks(Invariant::CLAIMS)
+    fn checks(&self) -> Vec<Check> {
+        self.violations.checks(Invariant::CLAIMS)
     }
 
-    fn charts(world: &World) -> Vec<Chart> {
-        let tracked = &world.record.tracked;
+    fn charts(&self) -> Vec<Chart> {
+        let tracked = &self.record.tracked;
         if tracked.news == UpdateKind::None {
             return Vec::new();
         }
-        let now = (world.now - tracked.began, tracked.informed_count());
+        let now = (self.now - tracked.began, tracked.informed_count());
         // The chart has about 100 points at most, and ends with the last change and the present.
         let samples = tracked
             .curve
@@ -131,12 +133,17 @@ impl Readouts for Rules {
         let points = samples.map(|&(at, informed)| (seconds(at), informed as f64)).collect();
         let series = vec![Series::measured("nodes", Token::Blue, points)];
         let x = Axis::from_zero("seconds");
-        let y = Axis { max: world.count() as f64, ..Axis::from_zero("") };
-        let title = format!("Nodes that have heard {}", news_in_words(world));
+        let y = Axis { max: self.count() as f64, ..Axis::from_zero("") };
+        let title = format!("Nodes that have heard {}", news_in_words(self));
         vec![Chart::lines("spread", &title, "in this run", x, y, series)]
     }
+}
 
-    fn studies(_settings: &Settings) -> Vec<Box<dyn Study>> {
+/// The charts that need many runs.
+pub struct Sweeps;
+
+impl Studies<World> for Sweeps {
+    fn studies(&self, _run: &Run<World>) -> Vec<Box<dyn Study>> {
         vec![rounds_by_size(Settings::new()), false_alarms_by_loss(Settings::new())]
     }
 }
@@ -156,7 +163,7 @@ pub fn load(world: &World) -> Option<f64> {
 /// Applies `action` to a new cluster and simulates until `is_over` returns true, for at most 30 s.
 fn trial(settings: &Settings, seed: u64, action: Action, is_over: fn(&World) -> bool) -> World {
     let mut world = World::build(settings, seed);
-    let is_done = world.act(&action).is_ok();
+    let is_done = world.apply(&action, crate::actions::perform).is_ok();
     while is_done && !is_over(&world) && world.now < 30 * SECOND {
         world.advance(world.now + SECOND);
     }

@@ -9,8 +9,8 @@ use crate::model::{Change, State};
 use crate::readouts::Invariant;
 use crate::settings::{Action, Method};
 use crate::trace::{self, Observation, Trace};
-use crate::{Rules, World, actions};
-use cluster::{Fault, MOST_LETTERED, NodeId, Simulation};
+use crate::{Rules, World, actions, subjects};
+use cluster::{Fault, Label, MOST_LETTERED, NodeId, Protocol, Status};
 use explainer::{Tone, grouped};
 use sim::{CowVec, Micros, SECOND, decimal};
 use std::rc::Rc;
@@ -134,11 +134,12 @@ impl TrackedUpdate {
     }
 }
 
-impl Simulation for Rules {
+impl Protocol for Rules {
     type Action = Action;
     type Alarm = Alarm;
     type Record = Record;
     const PATIENCE: Micros = 40 * SECOND;
+    const NODE: &'static str = "node";
 
     fn open(world: &mut World) {
         let text = match world.settings.method {
@@ -243,6 +244,18 @@ impl Simulation for Rules {
             matches!(tracked.news, UpdateKind::Rumour(_)) && tracked.known_by_all.is_none();
         let is_past_deadline = world.now > tracked.began + world.settings.deadline.micros();
         (!is_spreading && world.settings.loss.is_zero()) || is_past_deadline
+    }
+
+    fn label(message: &Self::Message) -> Label {
+        subjects::label(message)
+    }
+
+    fn status(world: &World, id: NodeId, node: &Self::Node) -> Status {
+        subjects::status(world, id, node)
+    }
+
+    fn opened(world: &World) -> NodeId {
+        world.record.tracked.subject
     }
 }
 

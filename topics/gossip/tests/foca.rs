@@ -4,7 +4,7 @@
 
 use super::runs::{agrees, broken, run, value_of, vectors};
 use cluster::DelayDistribution;
-use explainer::{Millis, Seconds, SettingsSchema};
+use explainer::{Actions, Millis, Seconds, SettingsSchema, Simulation};
 use gossip::World;
 use gossip::member::Detector;
 use gossip::model::State;
@@ -111,7 +111,7 @@ fn compare(file: &str, runs: u64) -> usize {
 }
 
 fn crash(mut world: World) -> Samples {
-    world.act(&Action::Crash(1)).expect("a crash");
+    world.act(world.now, &Action::Crash(1)).expect("a crash");
     watch(&mut world, 40, SECOND, |world| world.record.tracked.known_by_all.is_some());
     let tracked = &world.record.tracked;
     vec![
@@ -127,7 +127,7 @@ fn crash(mut world: World) -> Samples {
 
 fn join(mut world: World) -> Samples {
     let new = world.count() as u16;
-    world.act(&Action::Join).expect("a join");
+    world.act(world.now, &Action::Join).expect("a join");
     let knows_all =
         watch(&mut world, 1, 5 * MS, |world| (0..new).all(|of| state(world, new, of).is_listed()));
     watch(&mut world, 40, SECOND, |world| world.record.tracked.known_by_all.is_some());
@@ -146,7 +146,7 @@ fn bad_member(vector: &Value, mut world: World) -> Samples {
         Some(share) => Action::Lossy(1, (share * 100.0).round() as u32),
         None => Action::Jitter(1, (vector["event"].f64("slow_member") * 1_000.0) as u32),
     };
-    world.act(&fault).expect("a fault");
+    world.act(world.now, &fault).expect("a fault");
     // A suspicion counts once for each member and incarnation.
     let mut suspicions = BTreeSet::new();
     let mut dead = BTreeSet::new();
@@ -203,12 +203,12 @@ fn cut(vector: &Value, mut world: World) -> Samples {
     let is_whole = |world: &World| {
         (0..count * count).all(|pair| state(world, pair / count, pair % count).is_listed())
     };
-    world.act(&Action::Cut(format!("1-{side}"))).expect("a cut");
+    world.act(world.now, &Action::Cut(format!("1-{side}"))).expect("a cut");
     world.advance(world.now + vector["event"].u64("for_periods") * SECOND);
     let at_heal = down(&world);
     let healed_at = world.now;
     let end = healed_at + 60 * SECOND;
-    world.act(&Action::Heal).expect("a repair");
+    world.act(world.now, &Action::Heal).expect("a repair");
     let mut last_broken = world.now;
     watch(&mut world, 60, 250 * MS, |world| {
         if !is_whole(world) {

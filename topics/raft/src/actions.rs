@@ -8,13 +8,14 @@ use crate::model::{Outbox, Role, Server, ServerId, ServerSet};
 use crate::record::leader;
 use crate::regions::region_of;
 use crate::server::{Timer, node_of, number_of, server_of, step};
-use crate::settings::{Action, ReadMode, Setting};
+use crate::settings::{Action, ReadMode, Setting, Settings};
 use crate::subjects::current_members;
 use crate::{Rules, World, clients, lock, recent};
 use cluster::side::side_of;
-use cluster::{Actions, MOST_LETTERED, NodeId, Nodes, client_of, id_of, letter, node};
+use cluster::{MOST_LETTERED, NodeId, Nodes, client_of, id_of, letter, node};
 use explainer::words::within;
-use explainer::{ActionButton, Assignment, Tone};
+use explainer::{ActionButton, Actions, Assignment, Simulation, TextAction, Tone};
+use sim::Micros;
 
 /// A cluster can grow until it runs out of letters for its servers.
 const MAX_SERVERS: usize = MOST_LETTERED;
@@ -28,57 +29,65 @@ enum MemberChange {
     Remove,
 }
 
-impl Actions for Rules {
-    fn act(world: &mut World, action: &Action) -> Result<(), String> {
-        match *action {
-            Action::TryWrite | Action::TryRead if leader(world).is_none() => {
-                clients::find_no_leader(world);
-            }
-            Action::Write | Action::TryWrite => clients::write(world, leader_id(world)?),
-            Action::WriteTo(number) => clients::write(world, require_leader(world, number)?),
-            Action::Read | Action::TryRead => clients::read(world, leader_id(world)?),
-            Action::ReadFrom(number) => clients::read(world, require_leader(world, number)?),
-            Action::HandOver(number) => hand_over(world, id_of(number, world.count())?)?,
-            Action::Elect(number) => fire_election_timer(world, world.running_id(number)?)?,
-            Action::Add(number) => {
-                // This is a new server with the next number, or one that was removed earlier.
-                let highest = (world.count() + 1).min(MAX_SERVERS) as u32;
-                let number = within(number, 1..=highest, "the id of the server to add")?;
-                change_members(world, number as NodeId - 1, MemberChange::Add)?;
-            }
-            Action::Remove(number) => {
-                change_members(world, id_of(number, world.count())?, MemberChange::Remove)?;
-            }
-            Action::Outage(region) => crash_region(world, region)?,
-            Action::Lock(number) => lock::request(world, client_of(number)?)?,
-            Action::Stall(number, ms) => {
-                let client = client_of(number)?;
-                let ms = within(ms, 1..=MAX_CLIENT_PAUSE_MS, "a stall in ms")?;
-                lock::pause_client(world, client, ms);
-            }
-            Action::Store(number) => lock::write_to_storage(world, client_of(number)?)?,
-            // The generic faults never get here.
-            _ => {}
-        }
-        Ok(())
+impl Actions<Settings> for World {
+    const TEXT_ACTIONS: &'static [TextAction] = &[cluster::CUT_OFF];
+
+    fn act(&mut self, at: Micros, action: &Action) -> Result<(), String> {
+        self.advance(at);
+        self.apply(action, perform)
     }
 
     /// After changes of the members, the number of servers differs from its setting.
-    fn present_values(world: &World) -> Vec<Assignment> {
-        vec![Setting::Servers.to(current_members(world).size() as usize)]
+    fn present_values(&self) -> Vec<Assignment> {
+        vec![Setting::Servers.to(current_members(self).size() as usize)]
     }
 
-    fn action_buttons(world: &World) -> Vec<ActionButton<Action>> {
-        let mut buttons = main_buttons(world);
-        if let Some((_, leader)) = leader(world) {
-            add_member_buttons(&mut buttons, world, leader);
-            buttons.extend(lock::action_buttons(world));
+    fn action_buttons(&self) -> Vec<ActionButton<Action>> {
+        let mut buttons = main_buttons(self);
+        if let Some((_, leader)) = leader(self) {
+            add_member_buttons(&mut buttons, self, leader);
+            buttons.extend(lock::action_buttons(self));
         }
-        for (id, server) in world.running() {
-            add_server_buttons(&mut buttons, world, id, server);
+        for (id, server) in self.running() {
+            add_server_buttons(&mut buttons, self, id, server);
         }
+        buttons.extend(self.fault_buttons());
         buttons
     }
+}
+
+fn perform(world: &mut World, action: &Action) -> Result<(), String> {
+    match *action {
+        Action::TryWrite | Action::TryRead if leader(world).is_none() => {
+            clients::find_no_leader(world);
+        }
+        Action::Write | Action::TryWrite => clients::write(world, leader_id(world)?),
+        Action::WriteTo(number) => clients::write(world, require_leader(world, number)?),
+        Action::Read | Action::TryRead => clients::read(world, leader_id(world)?),
+        Action::ReadFrom(number) => clients::read(world, require_leader(world, number)?),
+        Action::HandOver(number) => hand_over(world, id_of(number, world.count())?)?,
+        Action::Elect(number) => fire_election_timer(world, world.running_id(number)?)?,
+        Action::Add(number) => {
+            // This is a new server with the next number, or one that was removed earlier.
+            let highest = (world.count() + 1).min(MAX_SERVERS) as u32;
+            let number = within(number, 1..=highest, "the id of the server to add")?;
+            change_members(world, number as NodeId - 1, MemberChange::Add)?;
+        }
+        Action::Remove(number) => {
+            change_members(world, id_of(number, world.count())?, MemberChange::Remove)?;
+        }
+        Action::Outage(region) => crash_region(world, region)?,
+        Action::Lock(number) => lock::request(world, client_of(number)?)?,
+        Action::Stall(number, ms) => {
+            let client = client_of(number)?;
+            let ms = within(ms, 1..=MAX_CLIENT_PAUSE_MS, "a stall in ms")?;
+            lock::pause_client(world, client, ms);
+        }
+        Action::Store(number) => lock::write_to_storage(world, client_of(number)?)?,
+        // The generic faults never get here.
+        _ => {}
+    }
+    Ok(())
 }
 
 pub fn leader_id(world: &World) -> Result<NodeId, String> {
@@ -113,7 +122,7 @@ fn crash_region(world: &mut World, region: u32) -> Result<(), String> {
     within(region, 1..=world.settings.regions as u32, "the number of a region")?;
     for id in 0..world.count() as NodeId {
         if region_of(&world.settings, id) == region && world.is_up(id) {
-            world.act(&Action::Crash(number_of(id)))?;
+            world.apply(&Action::Crash(number_of(id)), perform)?;
         }
     }
     let head = format!("Region {region} fails.");

@@ -28,8 +28,8 @@ mod settings;
 mod subjects;
 mod tracing;
 
-use cluster::Protocol;
-use explainer::{Correction, Import, Meta, Related, Source};
+use explainer::{Correction, Diagram, Explainer, Meta, Related, Source, Strokes};
+use settings::Settings;
 use sim::MS;
 
 explainer::register!(World, listing::LISTING, faults: Some(faults::plan));
@@ -41,7 +41,7 @@ type Context<'a> = cluster::Context<'a, Rules>;
 #[derive(Clone, Debug, Hash)]
 pub struct Rules;
 
-impl Protocol for Rules {
+impl Explainer<Settings> for World {
     const META: Meta = Meta {
         slug: "raft",
         title: "Consensus with Raft",
@@ -104,5 +104,6 @@ impl Protocol for Rules {
         ("Paxos: how one value is chosen", "#/paxos?lesson=choose.1"),
         ("A lock in Redis", "#/redis?lesson=lock"),
     ];
-    const IMPORTS: &'static [Import] = import::IMPORTS;
+    const DIAGRAM: Option<&'static dyn Diagram<Self>> = Some(&cluster::Sequence);
+    const STROKES: Option<&'static dyn Strokes<Self>> = Some(&cluster::Cutting(picture::places));
 }

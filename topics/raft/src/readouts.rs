@@ -7,13 +7,12 @@
 use crate::clients::{Read, Write, value_name};
 use crate::model::{Command, Entry, NO_SERVER, Role};
 use crate::record::{Record, leader};
-use crate::settings::Duplicates;
-use crate::{Rules, World, lock};
-use cluster::{CLIENTS, Readouts};
-use explainer::{Check, Ranked, Readout};
+use crate::settings::{Duplicates, Settings};
+use crate::{World, lock};
+use cluster::CLIENTS;
+use explainer::{Check, Ranked, Readout, Readouts};
 use histories::zones::Watch;
-use sim::Micros;
-use sim::order;
+use sim::{Micros, order};
 
 explainer::checks! {
     /// The first four are the safety properties of the Raft paper. The others are what clients see.
@@ -57,7 +56,7 @@ explainer::checks! {
     }
 }
 
-impl Readouts for Rules {
+impl Readouts<Settings> for World {
     const RANKING: &'static [Ranked] = &[
         Ranked::neutral("committed", "values committed"),
         Ranked::lower_is_better("latency", "mean commit latency"),
@@ -72,19 +71,19 @@ impl Readouts for Rules {
         Ranked::neutral("running", "servers running"),
     ];
 
-    fn readouts(world: &World) -> Vec<Readout> {
-        let mut readouts = main_readouts(world);
-        readouts.extend(read_readouts(&world.record));
-        readouts.extend(cluster_readouts(world));
-        readouts.extend(lock_readouts(world));
-        readouts.extend(totals(world));
+    fn readouts(&self) -> Vec<Readout> {
+        let mut readouts = main_readouts(self);
+        readouts.extend(read_readouts(&self.record));
+        readouts.extend(cluster_readouts(self));
+        readouts.extend(lock_readouts(self));
+        readouts.extend(totals(self));
         readouts
     }
 
-    fn checks(world: &World) -> Vec<Check> {
+    fn checks(&self) -> Vec<Check> {
         // All other checks are made while the run goes on.
-        let mut violations = world.violations.clone();
-        if let Some((at, why)) = linearizability_violation(&world.record) {
+        let mut violations = self.violations.clone();
+        if let Some((at, why)) = linearizability_violation(&self.record) {
             violations.add(Invariant::Linearizable, at, why);
         }
         violations.checks(Invariant::CLAIMS)

@@ -5,9 +5,11 @@ use crate::model::{Command, Message, NO_SERVER, Role, Server, ServerSet, Servers
 use crate::record::leader;
 use crate::regions::region_of;
 use crate::server::node_of;
-use crate::{Rules, World};
-use cluster::{Label, NodeId, Status, Subjects, letter};
-use draw::scene::Token;
+use crate::{Settings, World};
+use cluster::{Label, NodeId, Status, letter};
+use draw::scene::{Subject, Token};
+use explainer::{SubjectInfo, Subjects};
+use sim::Micros;
 
 const PRE_VOTE: &str = "PreVote";
 const VOTE: &str = "RequestVote";
@@ -21,90 +23,97 @@ pub const ELECTION_LABELS: [&str; 5] = [PRE_VOTE, VOTE, YES, NO, OLD_LOG];
 /// The requests that are labelled with their name. An AppendEntries says what it carries instead.
 pub const NAMED_REQUESTS: [&str; 4] = [PRE_VOTE, VOTE, INSTALL_SNAPSHOT, TIMEOUT_NOW];
 
-impl Subjects for Rules {
-    const NODE: &'static str = "server";
+impl Subjects<Settings> for World {
+    const KINDS: &'static [&'static str] = cluster::SubjectKind::KEYS;
 
-    fn heading(world: &World) -> String {
-        match leader(world) {
+    fn followable(&self) -> Vec<Subject> {
+        self.nodes_and_clients()
+    }
+
+    fn subject_info(&self, subject: Subject) -> Option<SubjectInfo> {
+        self.info(subject, facts)
+    }
+
+    fn describe(&self, _at: Micros) -> String {
+        let heading = match leader(self) {
             Some((id, server)) => format!("{} leads in term {}", letter(id), server.current_term),
             None => "No leader".into(),
-        }
+        };
+        self.description(&heading)
     }
 
-    fn status(world: &World, _id: NodeId, server: &Server) -> Status {
-        match server.role {
-            Role::Follower if !current_members(world).contains(server.id) => {
-                Status::plain("removed")
-            }
-            Role::Follower => Status::plain("follower"),
-            Role::PreCandidate => Status::marked("asking", term_colour(server.current_term)),
-            Role::Candidate => Status::marked("candidate", term_colour(server.current_term)),
-            Role::Leader => Status::marked("leader", term_colour(server.current_term)),
-        }
+    fn ink(&self, subject: Subject) -> Option<Token> {
+        self.node_ink(subject)
+    }
+}
+
+pub fn status(world: &World, _id: NodeId, server: &Server) -> Status {
+    match server.role {
+        Role::Follower if !current_members(world).contains(server.id) => Status::plain("removed"),
+        Role::Follower => Status::plain("follower"),
+        Role::PreCandidate => Status::marked("asking", term_colour(server.current_term)),
+        Role::Candidate => Status::marked("candidate", term_colour(server.current_term)),
+        Role::Leader => Status::marked("leader", term_colour(server.current_term)),
+    }
+}
+
+fn facts(world: &World, _id: NodeId, server: &Server) -> Vec<String> {
+    let id = node_of(server.id);
+    let mut facts = vec![format!("term {}", server.current_term)];
+    if world.settings.regions > 1 {
+        facts.push(format!("region {}", region_of(&world.settings, id)));
+    }
+    if server.leader == NO_SERVER && server.voted_for != NO_SERVER {
+        facts.push(format!("voted for {}", letter(node_of(server.voted_for))));
     }
 
-    fn facts(world: &World, _id: NodeId, server: &Server) -> Vec<String> {
-        let id = node_of(server.id);
-        let mut facts = vec![format!("term {}", server.current_term)];
-        if world.settings.regions > 1 {
-            facts.push(format!("region {}", region_of(&world.settings, id)));
-        }
-        if server.leader == NO_SERVER && server.voted_for != NO_SERVER {
-            facts.push(format!("voted for {}", letter(node_of(server.voted_for))));
-        }
-
-        if let Some(last) = server.log.last() {
-            let index = server.last_index();
-            let state = if server.commit_index == index { "committed" } else { "stored" };
-            facts.push(format!("entry {index} is {} ({state})", command_text(last.command)));
-        }
-        if server.compacted > 0 {
-            facts.push(format!("a snapshot up to entry {}", server.compacted));
-        }
-
-        if world.is_up(id) {
-            if let Some(why) = why_unelectable(world, server) {
-                facts.push(why.into());
-            } else if leader(world).is_none() {
-                facts.push("could win".into());
-            }
-        }
-        facts
+    if let Some(last) = server.log.last() {
+        let index = server.last_index();
+        let state = if server.commit_index == index { "committed" } else { "stored" };
+        facts.push(format!("entry {index} is {} ({state})", command_text(last.command)));
+    }
+    if server.compacted > 0 {
+        facts.push(format!("a snapshot up to entry {}", server.compacted));
     }
 
-    fn client(world: &World, client: usize) -> Option<String> {
-        world.record.client_status[client].clone()
+    if world.is_up(id) {
+        if let Some(why) = why_unelectable(world, server) {
+            facts.push(why.into());
+        } else if leader(world).is_none() {
+            facts.push("could win".into());
+        }
     }
+    facts
+}
 
-    /// In a label, `of` supplies the number that replaces the `#`.
-    fn label(message: &Message) -> Label {
-        // Grey (`Token::Soft`) marks heartbeats and their answers as routine. Term 0 is grey too,
-        // so its messages take the colour of term 1.
-        let colour = term_colour(message.term().max(1));
-        match message {
-            Message::RequestVote { pre: true, .. } => Label::request(PRE_VOTE, colour),
-            Message::RequestVote { .. } => Label::request(VOTE, colour),
-            Message::RequestVoteResponse { vote_granted: true, .. } => Label::reply(YES, colour),
-            Message::RequestVoteResponse { has_newer_log: true, .. } => {
-                Label::reply(OLD_LOG, Token::Red)
+/// In a label, `of` supplies the number that replaces the `#`.
+pub fn label(message: &Message) -> Label {
+    // Grey (`Token::Soft`) marks heartbeats and their answers as routine. Term 0 is grey too,
+    // so its messages take the colour of term 1.
+    let colour = term_colour(message.term().max(1));
+    match message {
+        Message::RequestVote { pre: true, .. } => Label::request(PRE_VOTE, colour),
+        Message::RequestVote { .. } => Label::request(VOTE, colour),
+        Message::RequestVoteResponse { vote_granted: true, .. } => Label::reply(YES, colour),
+        Message::RequestVoteResponse { has_newer_log: true, .. } => {
+            Label::reply(OLD_LOG, Token::Red)
+        }
+        Message::RequestVoteResponse { .. } => Label::reply(NO, Token::Red),
+        Message::AppendEntries { entries, previous: (_, previous_index), .. } => {
+            match entries.len() {
+                0 => Label::request("heartbeat", Token::Soft),
+                1 => Label::request("entry #", colour).of(previous_index + 1),
+                many => Label::request("# entries", colour).of(many as u32),
             }
-            Message::RequestVoteResponse { .. } => Label::reply(NO, Token::Red),
-            Message::AppendEntries { entries, previous: (_, previous_index), .. } => {
-                match entries.len() {
-                    0 => Label::request("heartbeat", Token::Soft),
-                    1 => Label::request("entry #", colour).of(previous_index + 1),
-                    many => Label::request("# entries", colour).of(many as u32),
-                }
-            }
-            Message::InstallSnapshot { .. } => Label::request(INSTALL_SNAPSHOT, colour),
-            Message::TimeoutNow { .. } => Label::request(TIMEOUT_NOW, colour),
-            Message::AppendEntriesResponse { success: false, term, .. } => {
-                Label::reply("no, term #", Token::Red).of(*term)
-            }
-            Message::AppendEntriesResponse { stored: 0, .. } => Label::reply("here", Token::Soft),
-            Message::AppendEntriesResponse { match_index, .. } => {
-                Label::reply("has entry #", colour).of(*match_index)
-            }
+        }
+        Message::InstallSnapshot { .. } => Label::request(INSTALL_SNAPSHOT, colour),
+        Message::TimeoutNow { .. } => Label::request(TIMEOUT_NOW, colour),
+        Message::AppendEntriesResponse { success: false, term, .. } => {
+            Label::reply("no, term #", Token::Red).of(*term)
+        }
+        Message::AppendEntriesResponse { stored: 0, .. } => Label::reply("here", Token::Soft),
+        Message::AppendEntriesResponse { match_index, .. } => {
+            Label::reply("has entry #", colour).of(*match_index)
         }
     }
 }

@@ -8,10 +8,10 @@ use crate::model::MOST_SERVERS;
 use crate::record::{followers, leaders};
 use crate::server::{self, Replay};
 use crate::settings::{Action, CommitMode, Leaders, Setting, Settings};
-use crate::{Context, Rules, World, clients, history};
-use cluster::{Actions, CLIENTS, Fault, NodeId, client_of, id_of};
+use crate::{Context, World, clients, history};
+use cluster::{CLIENTS, Fault, NodeId, client_of, id_of};
 use explainer::words::{count, within};
-use explainer::{ActionButton, Assignment, Tone};
+use explainer::{ActionButton, Actions, Assignment, Simulation, TextAction, Tone};
 use sim::{Micros, SECOND};
 use std::rc::Rc;
 
@@ -59,51 +59,22 @@ enum Role {
     Follower,
 }
 
-impl Actions for Rules {
-    fn act(world: &mut World, action: &Action) -> Result<(), String> {
-        world.record.user_write = None;
-        match *action {
-            Action::Write(number) => clients::write(world, client_of(number)?, Tone::Plain),
-            Action::Read(number) => clients::read(world, client_of(number)?),
-            Action::Promote(number) => {
-                let id = server_id(world, number, Role::Follower)?;
-                promote(world, id);
-            }
-            Action::Demote(number) => {
-                let id = server_id(world, number, Role::Leader)?;
-                world.run(id, |context| {
-                    server::step_down(context, "An operator has made it a follower.")
-                });
-            }
-            Action::Lag(number, ms) => {
-                let id = server_id(world, number, Role::Follower)?;
-                let ms = within(ms, 0..=1_000, "the follower’s replay delay in ms")?;
-                slow_down_replay(world, id, ms);
-            }
-            Action::Load(rate) => {
-                set_load(world, within(rate, 0..=100, "the number of writes a second")?)
-            }
-            Action::WaitFor(ref word) => set_level(world, word)?,
-            Action::Confirm(followers) => set_confirmations(world, followers)?,
-            Action::PauseReplay(number) => {
-                pause_replay(world, server_id(world, number, Role::Follower)?)?
-            }
-            Action::ResumeReplay(number) => {
-                resume_replay(world, server_id(world, number, Role::Follower)?)?
-            }
-            _ => {}
-        }
-        history::sample(world);
-        Ok(())
+impl Actions<Settings> for World {
+    const TEXT_ACTIONS: &'static [TextAction] = &[cluster::CUT_OFF];
+
+    fn act(&mut self, at: Micros, action: &Action) -> Result<(), String> {
+        self.advance(at);
+        self.apply(action, perform)
     }
 
-    fn action_buttons(world: &World) -> Vec<ActionButton<Action>> {
-        let mut buttons = match world.settings.leaders {
-            Leaders::One => one_leader_buttons(world),
+    fn action_buttons(&self) -> Vec<ActionButton<Action>> {
+        let mut buttons = match self.settings.leaders {
+            Leaders::One => one_leader_buttons(self),
             Leaders::Two => two_leader_buttons(),
         };
-        buttons.extend(load_buttons(world));
-        buttons.extend(server_buttons(world));
+        buttons.extend(load_buttons(self));
+        buttons.extend(server_buttons(self));
+        buttons.extend(self.fault_buttons());
         buttons
     }
 
@@ -116,8 +87,8 @@ impl Actions for Rules {
         )
     }
 
-    fn present_values(world: &World) -> Vec<Assignment> {
-        let settings = &world.settings;
+    fn present_values(&self) -> Vec<Assignment> {
+        let settings = &self.settings;
         vec![
             Setting::CommitMode.to(settings.commit_mode),
             Setting::Confirmations.to(settings.confirmations),
@@ -128,6 +99,43 @@ impl Actions for Rules {
     fn latest(_settings: &Settings) -> Micros {
         20 * SECOND
     }
+}
+
+fn perform(world: &mut World, action: &Action) -> Result<(), String> {
+    world.record.user_write = None;
+    match *action {
+        Action::Write(number) => clients::write(world, client_of(number)?, Tone::Plain),
+        Action::Read(number) => clients::read(world, client_of(number)?),
+        Action::Promote(number) => {
+            let id = server_id(world, number, Role::Follower)?;
+            promote(world, id);
+        }
+        Action::Demote(number) => {
+            let id = server_id(world, number, Role::Leader)?;
+            world.run(id, |context| {
+                server::step_down(context, "An operator has made it a follower.")
+            });
+        }
+        Action::Lag(number, ms) => {
+            let id = server_id(world, number, Role::Follower)?;
+            let ms = within(ms, 0..=1_000, "the follower’s replay delay in ms")?;
+            slow_down_replay(world, id, ms);
+        }
+        Action::Load(rate) => {
+            set_load(world, within(rate, 0..=100, "the number of writes a second")?)
+        }
+        Action::WaitFor(ref word) => set_level(world, word)?,
+        Action::Confirm(followers) => set_confirmations(world, followers)?,
+        Action::PauseReplay(number) => {
+            pause_replay(world, server_id(world, number, Role::Follower)?)?
+        }
+        Action::ResumeReplay(number) => {
+            resume_replay(world, server_id(world, number, Role::Follower)?)?
+        }
+        _ => {}
+    }
+    history::sample(world);
+    Ok(())
 }
 
 /// Tells the running servers that another one has crashed or come back.

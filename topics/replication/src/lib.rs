@@ -26,8 +26,8 @@ mod subjects;
 
 pub use replicated_log as model;
 
-use cluster::Protocol;
-use explainer::{Correction, Import, Meta, Related, Source};
+use explainer::{Correction, Diagram, Explainer, Meta, Related, Source, Strokes};
+use settings::Settings;
 use sim::MS;
 
 explainer::register!(World, listing::LISTING, faults: Some(faults::plan));
@@ -39,7 +39,7 @@ type Context<'a> = cluster::Context<'a, Rules>;
 #[derive(Clone, Hash)]
 pub struct Rules;
 
-impl Protocol for Rules {
+impl Explainer<Settings> for World {
     const META: Meta = Meta {
         slug: "replication",
         title: "Replication and failover",
@@ -121,7 +121,8 @@ impl Protocol for Rules {
         ("Outages that really happened", "#/outages"),
         ("Parity in place of copies", "#/object-storage?lesson=parity"),
     ];
-    const IMPORTS: &'static [Import] = import::IMPORTS;
+    const DIAGRAM: Option<&'static dyn Diagram<Self>> = Some(&cluster::Sequence);
+    const STROKES: Option<&'static dyn Strokes<Self>> = Some(&cluster::Cutting(picture::places));
 }
 
 #[cfg(test)]

@@ -1,14 +1,13 @@
 //! The checks, readouts and charts of a replication run.
 
+use crate::World;
 use crate::clients::names;
 use crate::record::{leaders, most_lag, time_without_leader};
-use crate::settings::Leaders;
-use crate::{Rules, World};
-use cluster::Readouts;
+use crate::settings::{Leaders, Settings};
 use draw::chart::{Axis, Chart, Series};
 use draw::scene::Token;
 
-use explainer::{Check, Ranked, Readout};
+use explainer::{Check, Ranked, Readout, Readouts};
 use sim::{MS, Micros};
 
 explainer::checks! {
@@ -32,7 +31,7 @@ explainer::checks! {
     }
 }
 
-impl Readouts for Rules {
+impl Readouts<Settings> for World {
     const RANKING: &'static [Ranked] = &[
         // The mean leaves out the writes that wait for ever, so those are ranked too.
         Ranked::lower_is_better("latency", "mean wait, if acked"),
@@ -49,10 +48,10 @@ impl Readouts for Rules {
         Ranked::neutral("promotions", "failovers"),
     ];
 
-    fn readouts(world: &World) -> Vec<Readout> {
-        let record = &world.record;
-        let done = latencies(world);
-        let read = world.record.last_read.as_ref();
+    fn readouts(&self) -> Vec<Readout> {
+        let record = &self.record;
+        let done = latencies(self);
+        let read = self.record.last_read.as_ref();
         let mean = done
             .iter()
             .map(|(_, latency)| latency)
@@ -64,15 +63,11 @@ impl Readouts for Rules {
         vec![
             Readout::count("lost", lost, "acknowledged writes are lost"),
             Readout::ms("latency", mean, "is the average write latency"),
-            Readout::ms("gap", Some(time_without_leader(world)), "without a leader"),
+            Readout::ms("gap", Some(time_without_leader(self)), "without a leader"),
             Readout::ms("age", read.map(|read| read.age), "out of date: the age of the last read"),
             Readout::count("acknowledged", done.len(), "writes are acknowledged"),
             Readout::count("failed", record.failed, "requests found no leader"),
-            Readout::count(
-                "lag",
-                most_lag(world),
-                "writes behind: the lag of the slowest follower",
-            ),
+            Readout::count("lag", most_lag(self), "writes behind: the lag of the slowest follower"),
             Readout::word("got", got, "is what the last read returned"),
             // The page lists no readout without a label. Lessons and comparisons refer to these by
             // key.
@@ -85,11 +80,11 @@ impl Readouts for Rules {
             ),
             Readout::seconds(
                 "catch-up",
-                record.history.catch_up.map(|catch_up| catch_up.duration(world.now)),
+                record.history.catch_up.map(|catch_up| catch_up.duration(self.now)),
                 "",
             ),
             Readout::count("values", read.map_or(0, |read| read.values.len()), ""),
-            Readout::count("leaders", leaders(world).count(), ""),
+            Readout::count("leaders", leaders(self).count(), ""),
             Readout::count("promotions", record.promotions, ""),
             Readout::count("peak-lag", record.history.peak_lag, ""),
             Readout::count("most-leaders", record.most_leaders, ""),
@@ -106,19 +101,19 @@ impl Readouts for Rules {
         ]
     }
 
-    fn checks(world: &World) -> Vec<Check> {
-        match world.settings.leaders {
-            Leaders::One => world.violations.checks(Invariant::CLAIMS),
+    fn checks(&self) -> Vec<Check> {
+        match self.settings.leaders {
+            Leaders::One => self.violations.checks(Invariant::CLAIMS),
             Leaders::Two => {
                 let invariants = [Invariant::Durable, Invariant::OwnWrites, Invariant::Monotonic];
-                world.violations.checks(&invariants.map(Invariant::claim))
+                self.violations.checks(&invariants.map(Invariant::claim))
             }
         }
     }
 
-    fn charts(world: &World) -> Vec<Chart> {
+    fn charts(&self) -> Vec<Chart> {
         let in_ms = |time: Micros| time as f64 / MS as f64;
-        let points: Vec<_> = latencies(world)
+        let points: Vec<_> = latencies(self)
             .into_iter()
             .map(|(sent, latency)| (in_ms(sent), in_ms(latency)))
             .collect();

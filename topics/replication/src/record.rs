@@ -4,17 +4,16 @@
 //! The nth write of a run writes the value n, so a value also identifies its write. An *epoch* is
 //! one leader's numbered term.
 
-use crate::clients::Activity;
-use crate::clients::{self, Client, Read, Write, names};
+use crate::clients::{self, Activity, Client, Read, Write, names};
 use crate::history::{self, History};
 use crate::model::{Entry, MOST_SERVERS, Replica, conflicts};
 use crate::readouts::Invariant;
 use crate::server::{Message, Node};
 use crate::settings::{Action, Leaders};
 use crate::{Rules, World, actions, subjects};
-use cluster::{CLIENTS, Fault, NodeId, Simulation};
-use explainer::Tone;
+use cluster::{CLIENTS, Fault, Label, NodeId, Protocol, Status};
 use explainer::words::count;
+use explainer::{Import, Tone};
 use sim::{CowVec, MS, Micros};
 
 #[derive(Clone, Default, Hash)]
@@ -101,11 +100,13 @@ pub struct Shown {
 /// How long a key event stays the latest news, unless the run is idle.
 pub const NEWS_FOR: Micros = 250 * MS;
 
-impl Simulation for Rules {
+impl Protocol for Rules {
     type Action = Action;
     /// The only alarm: it triggers client 1's next automatic write.
     type Alarm = ();
     type Record = Record;
+    const IMPORTS: &'static [Import] = crate::import::IMPORTS;
+    const NODE: &'static str = "server";
 
     fn open(world: &mut World) {
         log_start_event(world);
@@ -201,6 +202,18 @@ impl Simulation for Rules {
         leaders(world).count() == intended_leaders(world)
             && world.running().all(is_idle)
             && most_lag(world) == 0
+    }
+
+    fn label(message: &Self::Message) -> Label {
+        subjects::label(message)
+    }
+
+    fn status(world: &World, id: NodeId, node: &Self::Node) -> Status {
+        subjects::status(world, id, node)
+    }
+
+    fn client(world: &World, client: usize) -> Option<String> {
+        world.record.clients[client].activity.as_ref().map(Activity::label)
     }
 }
 

@@ -33,7 +33,7 @@ fn the_setting_shows_that_the_leader_has_stopped_waiting() {
     use explainer::{Actions, SettingsSchema};
     let mut world =
         crate::World::build(&Settings { commit_mode: CommitMode::On, ..Settings::new() }, 1);
-    world.act(&Action::WaitFor("local".into())).unwrap();
+    world.act(world.now, &Action::WaitFor("local".into())).unwrap();
     assert!(world.present_values().contains(&Setting::CommitMode.to(CommitMode::Local)));
 }
 

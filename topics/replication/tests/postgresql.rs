@@ -4,7 +4,7 @@
 use super::runs;
 use crate::settings::{Action, CommitMode, FailoverDecider, Settings};
 use crate::{World, record};
-use explainer::SettingsSchema;
+use explainer::{Actions, SettingsSchema, Simulation};
 use sim::{MS, Micros};
 use testkit::{Json, Value};
 
@@ -98,7 +98,7 @@ fn commits_reads_and_promotions_are_as_recorded_from_postgresql() {
         for (index, step) in case.list("steps").iter().enumerate() {
             let place = format!("after step {index} of case {seed}: {step}");
             world.advance(world.now + MS);
-            world.act(&action(step)).unwrap_or_else(|why| panic!("{why} {place}"));
+            world.act(world.now, &action(step)).unwrap_or_else(|why| panic!("{why} {place}"));
             world.advance(world.now + TIME_TO_SETTLE);
             compare(&world, step, &place);
         }

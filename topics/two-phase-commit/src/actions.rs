@@ -2,31 +2,28 @@
 
 use crate::model::{COORDINATOR, Input, Outcome, Point, Variant};
 use crate::settings::{Action, Setting, Settings};
-use crate::{Rules, World, record, server};
-use cluster::Actions;
+use crate::{World, record, server};
 use explainer::settings::Choice;
-use explainer::{ActionButton, Assignment, Tone};
+use explainer::{ActionButton, Actions, Assignment, Simulation, TextAction, Tone};
 use sim::{Micros, SECOND};
 
-impl Actions for Rules {
-    fn act(world: &mut World, action: &Action) -> Result<(), String> {
-        match action {
-            Action::Again(word) => again(world, word),
-            Action::CommitPrepared(number) => resolve(world, *number, Outcome::Commit),
-            Action::RollbackPrepared(number) => resolve(world, *number, Outcome::Abort),
-            _ => Ok(()),
-        }
+impl Actions<Settings> for World {
+    const TEXT_ACTIONS: &'static [TextAction] = &[cluster::CUT_OFF];
+
+    fn act(&mut self, at: Micros, action: &Action) -> Result<(), String> {
+        self.advance(at);
+        self.apply(action, perform)
     }
 
-    fn action_buttons(world: &World) -> Vec<ActionButton<Action>> {
+    fn action_buttons(&self) -> Vec<ActionButton<Action>> {
         let again_at = |point: Point| Action::Again(point.word().into());
         let mut buttons =
             vec![ActionButton::new("Run without a crash", again_at(Point::Never), 'a')];
-        if world.settings.variant != Variant::OnePhase {
+        if self.settings.variant != Variant::OnePhase {
             buttons.push(ActionButton::new("Crash A after the votes", again_at(Point::Voted), 'v'));
         }
 
-        buttons.push(match world.settings.variant {
+        buttons.push(match self.settings.variant {
             Variant::Percolator => {
                 ActionButton::new("Crash A after the primary", again_at(Point::Decided), 't')
             }
@@ -34,15 +31,14 @@ impl Actions for Rules {
         });
 
         // Each crash point also has a button on the node that would crash.
-        for (point, _, label) in
-            world.settings.points().filter(|(point, ..)| *point != Point::Never)
+        for (point, _, label) in self.settings.points().filter(|(point, ..)| *point != Point::Never)
         {
             let id = if point.is_of_participant() {
-                world.settings.setup().participants
+                self.settings.setup().participants
             } else {
                 COORDINATOR
             };
-            let label = format!("Crash {}", label.replace("Last participant", &world.name(id)));
+            let label = format!("Crash {}", label.replace("Last participant", &self.name(id)));
             buttons.push(ActionButton {
                 label,
                 act: again_at(point),
@@ -52,21 +48,22 @@ impl Actions for Rules {
         }
 
         // In these labels, `@` is replaced by the node's name.
-        for id in record::blocked_participants(world) {
+        for id in record::blocked_participants(self) {
             let number = u32::from(id) + 1;
-            buttons.push(world.node_button(
+            buttons.push(self.node_button(
                 id,
                 "Commit on @ by hand",
                 Action::CommitPrepared(number),
                 'y',
             ));
-            buttons.push(world.node_button(
+            buttons.push(self.node_button(
                 id,
                 "Roll back on @ by hand",
                 Action::RollbackPrepared(number),
                 'u',
             ));
         }
+        buttons.extend(self.fault_buttons());
         buttons
     }
 
@@ -74,12 +71,21 @@ impl Actions for Rules {
         matches!((action, setting), (Action::Again(_), Setting::Crash))
     }
 
-    fn present_values(world: &World) -> Vec<Assignment> {
-        world.record.crash.map(|point| Setting::Crash.to(point)).into_iter().collect()
+    fn present_values(&self) -> Vec<Assignment> {
+        self.record.crash.map(|point| Setting::Crash.to(point)).into_iter().collect()
     }
 
     fn latest(_settings: &Settings) -> Micros {
         60 * SECOND
+    }
+}
+
+pub(crate) fn perform(world: &mut World, action: &Action) -> Result<(), String> {
+    match action {
+        Action::Again(word) => again(world, word),
+        Action::CommitPrepared(number) => resolve(world, *number, Outcome::Commit),
+        Action::RollbackPrepared(number) => resolve(world, *number, Outcome::Abort),
+        _ => Ok(()),
     }
 }
 

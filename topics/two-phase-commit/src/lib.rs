@@ -15,8 +15,8 @@ pub mod settings;
 mod subjects;
 mod tracing;
 
-use cluster::Protocol;
-use explainer::{Import, Meta, Related, Source};
+use explainer::{Diagram, Explainer, Meta, Related, Source, Strokes};
+use settings::Settings;
 use sim::MS;
 
 explainer::register!(World, listing::LISTING, faults: Some(faults::plan));
@@ -27,7 +27,7 @@ type Context<'a> = cluster::Context<'a, Rules>;
 #[derive(Clone, Hash)]
 pub struct Rules;
 
-impl Protocol for Rules {
+impl Explainer<Settings> for World {
     const META: Meta = Meta {
         slug: "two-phase-commit",
         title: "Atomic commit",
@@ -100,5 +100,6 @@ impl Protocol for Rules {
         ("Paxos: how one value is chosen", "#/paxos?lesson=choose.1"),
         ("Raft: a log that survives a crash", "#/raft?lesson=commit.1"),
     ];
-    const IMPORTS: &'static [Import] = import::IMPORTS;
+    const DIAGRAM: Option<&'static dyn Diagram<Self>> = Some(&cluster::Sequence);
+    const STROKES: Option<&'static dyn Strokes<Self>> = Some(&cluster::Cutting(picture::places));
 }

@@ -6,8 +6,9 @@ use crate::model::{
 };
 use crate::server::{self, Node, Report};
 use crate::settings::Action;
-use crate::{Rules, World, captions};
-use cluster::{Fault, NodeId, Simulation};
+use crate::{Rules, World, captions, subjects};
+use cluster::{Fault, Label, NodeId, Protocol, Status};
+use explainer::Import;
 use sim::{Micros, SECOND};
 
 explainer::checks! {
@@ -83,11 +84,13 @@ impl Record {
     }
 }
 
-impl Simulation for Rules {
+impl Protocol for Rules {
     type Action = Action;
     type Alarm = ();
     type Record = Record;
     const PATIENCE: Micros = 2 * SECOND;
+    const IMPORTS: &'static [Import] = crate::import::IMPORTS;
+    const NODE: &'static str = "node";
 
     fn open(world: &mut World) {
         begin(world, world.settings.crash);
@@ -141,6 +144,14 @@ impl Simulation for Rules {
     fn is_calm(world: &World) -> bool {
         world.running().all(|(id, _)| world.timers(id).next().is_none())
     }
+
+    fn label(message: &Self::Message) -> Label {
+        subjects::label(message)
+    }
+
+    fn status(world: &World, id: NodeId, node: &Self::Node) -> Status {
+        subjects::status(world, id, node)
+    }
 }
 
 pub fn state(world: &World, id: NodeId) -> State {
@@ -183,7 +194,7 @@ pub fn begin(world: &mut World, crash: Point) {
     world.record.is_resetting = true;
     for id in 0..setup.nodes() {
         // It is refused for the nodes that are running.
-        _ = world.act(&Action::Restart(u32::from(id) + 1));
+        _ = world.apply(&Action::Restart(u32::from(id) + 1), crate::actions::perform);
     }
 
     let round = world.record.round + 1;
@@ -228,7 +239,7 @@ fn pass(world: &mut World, id: NodeId, point: Point) {
     match world.record.planned_crashes.iter().position(|planned| *planned == (id, point)) {
         Some(index) => {
             world.record.planned_crashes.remove(index);
-            _ = world.act(&Action::Crash(u32::from(id) + 1));
+            _ = world.apply(&Action::Crash(u32::from(id) + 1), crate::actions::perform);
         }
         None => world.run(id, server::proceed),
     }

@@ -2,7 +2,7 @@
 //! explainer's whole cluster.
 
 use super::runs;
-use explainer::SettingsSchema;
+use explainer::{Actions, SettingsSchema, Simulation};
 use sim::{Micros, SECOND};
 use testkit::{Json, Value};
 use two_phase_commit::model::{BALANCE, COORDINATOR, Entry, Outcome, State};
@@ -71,7 +71,7 @@ fn transfers_block_and_end_as_recorded_from_bitronix() {
 
         for step in case.list("steps") {
             let action = if step["do"] == "crash" { Action::Crash } else { Action::Restart };
-            world.act(&action(step.u32("node"))).expect("a possible step");
+            world.act(world.now, &action(step.u32("node"))).expect("a possible step");
             assert_settles_as(&mut world, &step["seen"], case);
         }
     }

@@ -1,7 +1,7 @@
 //! What each protocol costs, and what it promises at every crash point.
 
 use super::runs;
-use explainer::SettingsSchema;
+use explainer::{Actions, SettingsSchema, Simulation};
 use sim::random::stream;
 use sim::{MS, Micros, SECOND};
 use two_phase_commit::model::{Outcome, Point, State, Variant};
@@ -16,7 +16,7 @@ fn value_of(query: &str, key: &str) -> f64 {
 
 fn restart_all(world: &mut World) {
     for number in 1..=world.count() as u32 {
-        _ = world.act(&Action::Restart(number));
+        _ = world.act(world.now, &Action::Restart(number));
     }
 }
 
@@ -93,10 +93,10 @@ fn random_faults_never_split_the_outcome_and_a_repair_ends_all_doubt() {
                 Action::Heal,
                 Action::Pause(node, 400),
             ];
-            _ = world.act(&faults[random.below(5) as usize]);
+            _ = world.act(world.now, &faults[random.below(5) as usize]);
         }
 
-        _ = world.act(&Action::Heal);
+        _ = world.act(world.now, &Action::Heal);
         restart_all(&mut world);
         world.advance(world.now + 10 * SECOND);
         assert!(is_settled(&world), "seed {seed}");

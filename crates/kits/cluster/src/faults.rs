@@ -6,7 +6,7 @@ use crate::side::{Side, side_of};
 use crate::world::World;
 use crate::{NodeId, Protocol, node};
 use explainer::words::{no_such, within};
-use explainer::{ActionButton, Tone};
+use explainer::{ActionButton, Explainer, Tone};
 use sim::{MS, Micros};
 
 /// A fault to inject, or a repair. Node numbers are 1-based, as in URLs.
@@ -358,9 +358,12 @@ impl<P: Protocol> World<P> {
     }
 
     /// Buttons for the faults that can currently be injected.
-    pub(super) fn fault_buttons(&self) -> Vec<ActionButton<P::Action>> {
+    pub fn fault_buttons(&self) -> Vec<ActionButton<P::Action>>
+    where
+        Self: Explainer,
+    {
         let count = self.count();
-        let pause_ms = (10 * P::META.pace / MS) as u32;
+        let pause_ms = (10 * Self::META.pace / MS) as u32;
         let mut out = Vec::new();
 
         // These buttons need no selected node.

@@ -1,5 +1,5 @@
 //! The cluster kit: a framework for simulating nodes that exchange messages, with timers, delays
-//! and faults. To build an explainer on it, implement `Protocol`.
+//! and faults. To build an explainer on it, implement `Nodes` and `Protocol`.
 //!
 //! It is a discrete-event simulation. `World` keeps one queue of message arrivals, timers and
 //! alarms, and runs them in time order. A node's handler sees only its own `Context`: its state,
@@ -9,29 +9,31 @@
 //! A run depends only on its settings, seed and actions. Handlers take no time. Messages may be
 //! delayed, reordered or lost, but are never duplicated or corrupted, and no delay exceeds 2 s.
 
-mod adapter;
 mod clock;
 mod condition;
 mod diagram;
 mod episodes;
 mod faults;
+mod features;
 mod looks;
 mod network;
 mod protocol;
 pub mod side;
+mod subjects;
 mod world;
 
 pub use condition::Condition;
 pub use episodes::{CommonFaults, step_sentence};
 pub use faults::{Act, Fault, id_of};
+pub use features::{Cutting, Places, Sequence};
 pub use looks::{Label, Status};
 pub use network::{DelayDistribution, Flight, HasNetwork, NetworkSettings};
-pub use protocol::{Actions, Context, Drawing, Nodes, Protocol, Readouts, Simulation, Subjects};
+pub use protocol::{Context, Nodes, Protocol};
 pub use world::World;
 
 use draw::scene::Subject;
-use explainer::Part;
 use explainer::words::{count, no_such};
+use explainer::{Part, TextAction};
 
 explainer::subject_kinds! {
     /// The kinds of objects that every topic on this kit has.
@@ -50,6 +52,13 @@ pub const MOST_LETTERED: usize = 9;
 pub const CLIENTS: [NodeId; 2] = [NodeId::MAX - 1, NodeId::MAX];
 /// The optional part that shows the sequence diagram.
 pub const SEQUENCE: Part = Part::button("sequence", "Sequence diagram");
+/// The text action that partitions the network.
+pub const CUT_OFF: TextAction = TextAction {
+    label: "Cut off",
+    hint: "write the nodes of one side, such as AB or 1-3",
+    act: "cut",
+    is_main: false,
+};
 /// A set of at most 16 nodes as a bit mask: bit i is set if it has node i.
 pub type NodeSet = u16;
 

@@ -1,31 +1,17 @@
-//! What a topic on the cluster kit supplies. A unit struct implements six traits, and `Protocol`
-//! joins them.
+//! What a topic on the cluster kit supplies for its simulation. A unit struct implements `Nodes`
+//! for what happens inside a node, and `Protocol` for what happens around the nodes.
 
 use crate::clock::Clock;
 use crate::faults::{Act, Fault};
 use crate::network::HasNetwork;
 use crate::world::World;
 use crate::{Label, NodeId, Status};
-use draw::chart::Chart;
-use draw::scene::Scene;
-use explainer::{
-    ActionButton, Assignment, Check, Import, LinkAction, Meta, Part, Ranked, Readout, Related,
-    SettingRules, SettingsSchema, Study, TextField, View,
-};
+use explainer::{Import, LinkAction, OwnData, SettingRules};
 use sim::random::Stream;
 use sim::trace::{self, TurnGuard};
-use sim::{MS, Micros, time};
+use sim::{MS, Micros};
 use std::hash::Hash;
-
-/// In `lib.rs`: what the explainer is about.
-pub trait Protocol: Nodes + Simulation + Actions + Drawing + Readouts + Subjects {
-    const META: Meta;
-    /// Explainers to link to.
-    const RELATED: &'static [Related] = &[];
-    /// The formats that the reader can paste. An import sets up the run through `Imported::set`,
-    /// and says that it has understood the paste with `data: Some(Box::new(()))`.
-    const IMPORTS: &'static [Import] = &[];
-}
+use std::marker::PhantomData;
 
 /// What one node does. It sees only its own `Context`.
 pub trait Nodes: Clone + Hash + 'static {
@@ -55,7 +41,7 @@ pub trait Nodes: Clone + Hash + 'static {
 }
 
 /// In `record`: what happens outside the nodes. It sees the whole `World`.
-pub trait Simulation: Nodes {
+pub trait Protocol: Nodes {
     /// The protocol's user actions plus the shared faults. Define this type with
     /// `cluster::actions!`.
     type Action: Act + LinkAction;
@@ -67,6 +53,11 @@ pub trait Simulation: Nodes {
     /// The maximum time that a run continues after the last action. Some clusters never become
     /// idle.
     const PATIENCE: Micros = 1_500 * MS;
+    /// The protocol's term for a node, such as “server”.
+    const NODE: &'static str;
+    /// The formats that the reader can paste. An import sets up the run through `Imported::set`,
+    /// and says that it has understood the paste with `data: Some(Box::new(()))`.
+    const IMPORTS: &'static [Import] = &[];
 
     /// Logs the opening caption and schedules the first alarms. Called before any node runs.
     fn open(world: &mut World<Self>);
@@ -90,45 +81,13 @@ pub trait Simulation: Nodes {
     fn patience(_world: &World<Self>) -> Micros {
         Self::PATIENCE
     }
-}
 
-/// In `actions`: what the reader can do besides the faults.
-pub trait Actions: Simulation {
-    /// Applies a protocol-specific action, or returns the reason why it is impossible.
-    fn act(world: &mut World<Self>, action: &Self::Action) -> Result<(), String>;
-    /// Buttons for the protocol-specific actions that are currently possible, most important first.
-    fn action_buttons(world: &World<Self>) -> Vec<ActionButton<Self::Action>>;
-    /// See `explainer::Actions::text_fields`.
-    fn text_fields(_world: &World<Self>) -> Vec<TextField> {
-        Vec::new()
+    fn label(message: &Self::Message) -> Label;
+    fn status(world: &World<Self>, id: NodeId, node: &Self::Node) -> Status;
+    /// What a client is doing, in a few words. `None`: the client is not drawn.
+    fn client(_world: &World<Self>, _client: usize) -> Option<String> {
+        None
     }
-    /// The latest simulation time at which a user action is allowed.
-    fn latest(_settings: &Self::Settings) -> Micros {
-        time::MAX
-    }
-    /// See `explainer::Actions::replaces`.
-    fn replaces(
-        _action: &Self::Action,
-        _setting: <Self::Settings as SettingsSchema>::Setting,
-    ) -> bool {
-        false
-    }
-    /// See `explainer::Actions::present_values`.
-    fn present_values(_world: &World<Self>) -> Vec<Assignment> {
-        Vec::new()
-    }
-}
-
-/// In `picture`: the main picture.
-pub trait Drawing: Simulation {
-    /// The optional parts of the picture. `cluster::SEQUENCE` among them offers the sequence
-    /// diagram.
-    const PARTS: &'static [Part];
-
-    fn scene(world: &World<Self>, view: &View) -> Scene;
-    /// Where `scene` draws each node, if it does. A line that the reader draws between them cuts
-    /// the network.
-    fn places(world: &World<Self>, view: &View) -> Vec<Option<(f32, f32)>>;
     /// The node whose details a large cluster shows by default, until the user selects another
     /// node.
     fn opened(_world: &World<Self>) -> NodeId {
@@ -136,36 +95,19 @@ pub trait Drawing: Simulation {
     }
 }
 
-/// In `readouts`: the numbers, checks and charts beside the picture.
-pub trait Readouts: Simulation {
-    /// See `explainer::Readouts::RANKING`.
-    const RANKING: &'static [Ranked] = &[];
+/// The pasted data of a cluster explainer. It stores nothing, because the protocol's imports only
+/// change settings.
+#[derive(Clone)]
+pub struct SettingsOnly<P>(PhantomData<P>);
 
-    fn readouts(world: &World<Self>) -> Vec<Readout>;
-    fn checks(world: &World<Self>) -> Vec<Check>;
-    fn charts(_world: &World<Self>) -> Vec<Chart> {
-        Vec::new()
-    }
-    fn studies(_settings: &Self::Settings) -> Vec<Box<dyn Study>> {
-        Vec::new()
+impl<P> Default for SettingsOnly<P> {
+    fn default() -> Self {
+        SettingsOnly(PhantomData)
     }
 }
 
-/// In `subjects`: nodes, clients and messages in words.
-pub trait Subjects: Simulation {
-    /// The protocol's term for a node, such as “server”.
-    const NODE: &'static str;
-
-    /// A one-line summary of the cluster's state, for screen readers.
-    fn heading(world: &World<Self>) -> String;
-    fn status(world: &World<Self>, id: NodeId, node: &Self::Node) -> Status;
-    /// What the picture shows of a node beside its status and its fault, in a few words each.
-    fn facts(world: &World<Self>, id: NodeId, node: &Self::Node) -> Vec<String>;
-    /// What a client is doing, in a few words. `None`: the client is not drawn.
-    fn client(_world: &World<Self>, _client: usize) -> Option<String> {
-        None
-    }
-    fn label(message: &Self::Message) -> Label;
+impl<P: Protocol> OwnData for SettingsOnly<P> {
+    const IMPORTS: &'static [Import] = P::IMPORTS;
 }
 
 /// The state and operations available to a node's message and timer handlers.

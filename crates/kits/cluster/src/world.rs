@@ -2,14 +2,12 @@
 
 use crate::clock::Clock;
 use crate::network::{Connection, Flight, HasNetwork, Network};
-use crate::protocol::Context;
-use crate::{
-    Act, CLIENTS, Label, MOST_LETTERED, NodeId, Nodes, Protocol, Simulation, id_of, name, node,
-};
+use crate::protocol::{Context, SettingsOnly};
+use crate::{Act, CLIENTS, Label, MOST_LETTERED, NodeId, Nodes, Protocol, id_of, name, node};
 use derive_where::derive_where;
 use explainer::report::{Claim, Violations};
 use explainer::words::capitalised;
-use explainer::{Event, Tone};
+use explainer::{Event, Explainer, Simulation, Tone};
 use sim::random::{Stream, stream};
 use sim::{Micros, Queue};
 use std::rc::Rc;
@@ -50,7 +48,7 @@ struct Envelope<M> {
 
 /// A scheduled event.
 #[derive(Clone, Hash)]
-enum Due<P: Simulation> {
+enum Due<P: Protocol> {
     Arrive(Box<Envelope<P::Message>>),
     /// A node, and the `Running::number` of its timer.
     Timer(NodeId, u32),
@@ -59,7 +57,7 @@ enum Due<P: Simulation> {
 
 #[derive(Clone)]
 #[derive_where(Hash)]
-pub struct World<P: Simulation> {
+pub struct World<P: Protocol> {
     pub settings: Rc<P::Settings>,
     pub network: Network,
     /// The protocol's state outside the nodes.
@@ -75,6 +73,82 @@ pub struct World<P: Simulation> {
     action_event: Option<usize>,
     queue: Queue<Due<P>>,
     next_timer: u32,
+}
+
+impl<P: Protocol> Simulation for World<P> {
+    type Settings = P::Settings;
+    type Action = P::Action;
+    type Data = SettingsOnly<P>;
+
+    fn new(settings: &P::Settings, seed: u64, _data: &SettingsOnly<P>) -> World<P> {
+        World::build(settings, seed)
+    }
+
+    fn advance(&mut self, to: Micros) {
+        while let Some((at, due)) = self.queue.pop(to) {
+            self.now = at;
+            match due {
+                Due::Arrive(envelope) => self.arrive(envelope),
+                Due::Timer(id, number) => self.fire(id, number),
+                Due::Alarm(alarm) => P::alarm(self, alarm),
+            }
+        }
+        self.now = to;
+    }
+
+    fn events(&self) -> &[Event] {
+        &self.events
+    }
+
+    fn bytes(&self, earlier: &World<P>) -> usize {
+        let changed =
+            self.hosts.iter().zip(&earlier.hosts).filter(|(now, then)| !Rc::ptr_eq(now, then));
+        let hosts: usize = changed.map(|(host, _)| sim::estimated_bytes(host)).sum();
+        let events = if Rc::ptr_eq(&self.events, &earlier.events) {
+            0
+        } else {
+            sim::estimated_bytes(&self.events)
+        };
+        hosts + events + sim::estimated_bytes(&(&self.network, &self.record, &self.queue))
+    }
+
+    /// The time at which all currently pending work ends, ignoring background traffic such as
+    /// heartbeats.
+    fn settled(&self) -> Micros {
+        let matters = |due: &Due<P>| match due {
+            Due::Arrive(envelope) => !P::label(&envelope.message).is_routine(),
+            Due::Timer(..) => false,
+            Due::Alarm(_) => true,
+        };
+        let busy =
+            self.queue.iter().filter(|(_, due)| matters(due)).map(|(at, _)| at).max().unwrap_or(0);
+        let paused = self.hosts.iter().map(|host| host.paused_until).max().unwrap_or(0);
+        // Until the cluster is calm, the run goes on at least to its next event.
+        let restless = if self.network.is_whole() && P::is_calm(self) {
+            0
+        } else {
+            self.queue.next_at().unwrap_or(0)
+        };
+        busy.max(paused)
+            .max(restless)
+            .max(self.last_action)
+            .min(self.last_action + P::patience(self))
+    }
+}
+
+impl<P: Protocol> World<P>
+where
+    Self: Explainer,
+{
+    /// Whether the picture's note should still mention something that happened at this moment.
+    pub fn is_news(&self, at: Micros) -> bool {
+        self.now < at + NEWS_SECONDS * Self::META.pace
+    }
+
+    /// The event that the latest action has logged, while it is recent (`is_news`).
+    pub fn fresh_action(&self) -> Option<&Event> {
+        self.events.get(self.action_event?).filter(|event| self.is_news(event.at))
+    }
 }
 
 impl<P: Protocol> World<P> {
@@ -197,21 +271,6 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// The events so far, the oldest first.
-    pub fn events(&self) -> &[Event] {
-        &self.events
-    }
-
-    /// Whether the picture's note should still mention something that happened at this moment.
-    pub fn is_news(&self, at: Micros) -> bool {
-        self.now < at + NEWS_SECONDS * P::META.pace
-    }
-
-    /// The event that the latest action has logged, while it is recent (`is_news`).
-    pub fn fresh_action(&self) -> Option<&Event> {
-        self.events.get(self.action_event?).filter(|event| self.is_news(event.at))
-    }
-
     /// The node that an event is about.
     pub fn node_in(&self, event: &Event) -> Option<NodeId> {
         self.node_of(event.subject?).map(|(id, _)| id)
@@ -248,14 +307,19 @@ impl<P: Protocol> World<P> {
         self.violations.add(claim, self.now, why);
     }
 
-    pub fn act(&mut self, action: &P::Action) -> Result<(), String> {
+    /// For `Actions::act`. It injects a fault, and leaves any other action to `perform`.
+    pub fn apply(
+        &mut self,
+        action: &P::Action,
+        perform: impl FnOnce(&mut Self, &P::Action) -> Result<(), String>,
+    ) -> Result<(), String> {
         let next_event = self.events.len();
         match action.fault() {
             Some(fault) => {
                 self.inject_fault(&fault)?;
                 P::observe_fault(self, &fault);
             }
-            None => P::act(self, action)?,
+            None => perform(self, action)?,
         }
         self.last_action = self.now;
         self.action_event = (next_event < self.events.len()).then_some(next_event);
@@ -334,19 +398,7 @@ impl<P: Protocol> World<P> {
         });
     }
 
-    pub fn advance(&mut self, to: Micros) {
-        while let Some((at, due)) = self.queue.pop(to) {
-            self.now = at;
-            match due {
-                Due::Arrive(envelope) => self.arrive(envelope),
-                Due::Timer(id, number) => self.fire(id, number),
-                Due::Alarm(alarm) => P::alarm(self, alarm),
-            }
-        }
-        self.now = to;
-    }
-
-    /// Schedules a call to `Simulation::alarm` in `after` microseconds.
+    /// Schedules a call to `Protocol::alarm` in `after` microseconds.
     pub fn set_alarm(&mut self, after: Micros, alarm: P::Alarm) {
         self.queue.schedule(self.now + after, Due::Alarm(alarm));
     }
@@ -415,41 +467,5 @@ impl<P: Protocol> World<P> {
                 self.network.lose(envelope.number, self.now);
             }
         }
-    }
-
-    /// Estimates the bytes of memory that this state does not share with the snapshot `earlier`.
-    pub(super) fn bytes(&self, earlier: &World<P>) -> usize {
-        let changed =
-            self.hosts.iter().zip(&earlier.hosts).filter(|(now, then)| !Rc::ptr_eq(now, then));
-        let hosts: usize = changed.map(|(host, _)| sim::estimated_bytes(host)).sum();
-        let events = if Rc::ptr_eq(&self.events, &earlier.events) {
-            0
-        } else {
-            sim::estimated_bytes(&self.events)
-        };
-        hosts + events + sim::estimated_bytes(&(&self.network, &self.record, &self.queue))
-    }
-
-    /// The time at which all currently pending work ends, ignoring background traffic such as
-    /// heartbeats.
-    pub(super) fn settled(&self) -> Micros {
-        let matters = |due: &Due<P>| match due {
-            Due::Arrive(envelope) => !P::label(&envelope.message).is_routine(),
-            Due::Timer(..) => false,
-            Due::Alarm(_) => true,
-        };
-        let busy =
-            self.queue.iter().filter(|(_, due)| matters(due)).map(|(at, _)| at).max().unwrap_or(0);
-        let paused = self.hosts.iter().map(|host| host.paused_until).max().unwrap_or(0);
-        // Until the cluster is calm, the run goes on at least to its next event.
-        let restless = if self.network.is_whole() && P::is_calm(self) {
-            0
-        } else {
-            self.queue.next_at().unwrap_or(0)
-        };
-        busy.max(paused)
-            .max(restless)
-            .max(self.last_action)
-            .min(self.last_action + P::patience(self))
     }
 }

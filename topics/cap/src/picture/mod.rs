@@ -11,11 +11,11 @@ mod route;
 
 use crate::record::{Call, assignment};
 use crate::verdicts::{self, Guarantee};
-use crate::{Rules, World, replicas, subjects};
-use cluster::Drawing;
+use crate::{Settings, World, replicas, subjects};
+use cluster::Places;
 use draw::scene::Scene;
 use explainer::words::milliseconds;
-use explainer::{Part, View};
+use explainer::{Drawing, Part, View};
 use map::Map;
 use sim::{MS, Micros};
 use sketch::sizes::PILL_HEIGHT;
@@ -95,64 +95,65 @@ explainer::parts! {
     }
 }
 
-impl Drawing for Rules {
+impl Drawing<Settings> for World {
+    type ViewCache = ();
     const PARTS: &'static [Part] = Extra::PARTS;
 
-    fn scene(world: &World, view: &View) -> Scene {
+    fn scene(&self, _at: Micros, view: &View, _view_cache: &mut ()) -> Scene {
         let mut sketch = Sketch::new(view);
-        let layout = Layout::new(world, view, &sketch);
+        let layout = Layout::new(self, view, &sketch);
         let map = &layout.map;
         map.draw(&mut sketch);
-        regions::draw_majority(&mut sketch, world, map);
-        network::draw_links(&mut sketch, world, map);
-        for (id, replica) in world.nodes() {
-            regions::draw_replica(&mut sketch, world, map, id, replica);
+        regions::draw_majority(&mut sketch, self, map);
+        network::draw_links(&mut sketch, self, map);
+        for (id, replica) in self.nodes() {
+            regions::draw_replica(&mut sketch, self, map, id, replica);
         }
 
         if view.parts.has(Extra::Doubt) {
-            regions::draw_doubt(&mut sketch, world, map);
+            regions::draw_doubt(&mut sketch, self, map);
         }
-        network::label_cuts(&mut sketch, world, map);
+        network::label_cuts(&mut sketch, self, map);
         if layout.route.is_empty() {
-            network::draw_messages(&mut sketch, world, map);
+            network::draw_messages(&mut sketch, self, map);
         }
         if view.parts.has(Extra::Trips) {
-            network::label_round_trips(&mut sketch, world, map);
+            network::label_round_trips(&mut sketch, self, map);
         }
 
         // The note is about the reader's own action, or else a request that went wrong, or else the
         // last one that has ended.
-        let went_wrong = if layout.route.is_empty() { noted_call(world) } else { None };
-        let noted = went_wrong.or(world.record.calls.last().filter(|call| call.ended().is_some()));
-        let action = action_note(world);
+        let went_wrong = if layout.route.is_empty() { noted_call(self) } else { None };
+        let noted = went_wrong.or(self.record.calls.last().filter(|call| call.ended().is_some()));
+        let action = action_note(self);
         let noted = action.as_ref().map_or(noted, |(_, call)| *call);
         let mut target = None;
         if !layout.people.is_empty() {
-            target = draw_clients(&mut sketch, world, &layout, noted);
+            target = draw_clients(&mut sketch, self, &layout, noted);
         }
 
         if !layout.route.is_empty() {
-            target = route::draw(&mut sketch, world, map, layout.route);
+            target = route::draw(&mut sketch, self, map, layout.route);
         }
         if layout.designs.is_empty() {
             match action {
                 Some((text, _)) => place_note(&mut sketch, layout.note, text, target),
-                None => draw_note(&mut sketch, world, layout.note, noted, target),
+                None => draw_note(&mut sketch, self, layout.note, noted, target),
             }
         } else {
-            designs::draw(&mut sketch, world, layout.designs);
+            designs::draw(&mut sketch, self, layout.designs);
         }
         sketch.finish()
     }
+}
 
-    fn places(world: &World, view: &View) -> Vec<Option<(f32, f32)>> {
-        Layout::new(world, view, &Sketch::new(view))
-            .map
-            .replicas
-            .iter()
-            .map(|area| Some(area.middle().into()))
-            .collect()
-    }
+pub fn places(world: &World, view: &View) -> Places {
+    Layout::new(world, view, &Sketch::new(view))
+        .map
+        .replicas
+        .iter()
+        .map(|area| Some(area.middle().into()))
+        .collect()
 }
 
 /// The clients' requests, and the verdicts on them. Returns the place of the request `noted`.

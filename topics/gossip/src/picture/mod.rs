@@ -22,12 +22,13 @@ mod tags;
 mod traffic;
 mod tree;
 
-use crate::{Rules, World};
-use cluster::{Drawing, NodeId, SubjectKind};
+use crate::{Settings, World};
+use cluster::{NodeId, Places, SubjectKind};
 use draw::scene::{Picks, Scene};
-use explainer::{Part, View};
+use explainer::{Drawing, Part, View};
 use layout::{Layout, Panel};
 use ring::{Formation, MAX_IN_MESH, Ring};
+use sim::Micros;
 use sketch::{Area, Place, Point, Sketch, Text, Track};
 use std::rc::Rc;
 use tree::Wave;
@@ -47,30 +48,31 @@ explainer::parts! {
     }
 }
 
-impl Drawing for Rules {
+impl Drawing<Settings> for World {
+    type ViewCache = ();
     const PARTS: &'static [Part] = Extra::PARTS;
 
-    fn scene(world: &World, view: &View) -> Scene {
+    fn scene(&self, _at: Micros, view: &View, _view_cache: &mut ()) -> Scene {
         let mut sketch = Sketch::new(view);
-        if pair::is_shown(world, view) {
-            pair::draw(&mut sketch, world);
+        if pair::is_shown(self, view) {
+            pair::draw(&mut sketch, self);
             return sketch.finish();
         }
-        if detections::is_shown(world, view) {
-            detections::draw(&mut sketch, world);
+        if detections::is_shown(self, view) {
+            detections::draw(&mut sketch, self);
             return sketch.finish();
         }
 
-        let layout = Layout::new(&sketch, world, view);
-        let ring = Ring::new(&sketch, world, layout.cluster);
+        let layout = Layout::new(&sketch, self, view);
+        let ring = Ring::new(&sketch, self, layout.cluster);
         let points_at_node = view.lit().is_some_and(|subject| SubjectKind::Node.includes(subject));
-        let highlighted = if points_at_node { Some(world.chosen(view)) } else { None };
-        let waves = tree::waves(world);
-        let traced = traced_node(world, waves.last(), highlighted);
+        let highlighted = if points_at_node { Some(self.chosen(view)) } else { None };
+        let waves = tree::waves(self);
+        let traced = traced_node(self, waves.last(), highlighted);
 
-        if layout::is_history_alone(world, view) {
-            let target = history::draw(&mut sketch, world, layout.cluster, true, &waves, traced);
-            let (words, _) = note::on_tracked_update(world, &ring, waves.last());
+        if layout::is_history_alone(self, view) {
+            let target = history::draw(&mut sketch, self, layout.cluster, true, &waves, traced);
+            let (words, _) = note::on_tracked_update(self, &ring, waves.last());
             sketch.note(layout.note, Text::note(&words), target);
             return sketch.finish();
         }
@@ -78,53 +80,49 @@ impl Drawing for Rules {
         let mut phi_now = None;
         for &(panel, area) in &layout.panels {
             match panel {
-                Panel::Steps => steps::draw(&mut sketch, world, area),
+                Panel::Steps => steps::draw(&mut sketch, self, area),
                 Panel::History { has_axis } => {
-                    history::draw(&mut sketch, world, area, has_axis, &waves, traced);
+                    history::draw(&mut sketch, self, area, has_axis, &waves, traced);
                 }
-                Panel::Curve => history::draw_curve(&mut sketch, world, area),
-                Panel::Lists => lists::draw(&mut sketch, world, area, highlighted),
+                Panel::Curve => history::draw_curve(&mut sketch, self, area),
+                Panel::Lists => lists::draw(&mut sketch, self, area, highlighted),
                 Panel::Phi => {
-                    phi_now = accrual::draw(&mut sketch, world, area, &accrual::verdicts(world))
+                    phi_now = accrual::draw(&mut sketch, self, area, &accrual::verdicts(self))
                 }
-                Panel::Load => load::draw(&mut sketch, world, area),
+                Panel::Load => load::draw(&mut sketch, self, area),
             }
         }
 
-        links::draw(&mut sketch, world, &ring);
+        links::draw(&mut sketch, self, &ring);
 
         // The count in the middle of a crowd would hide the path, so it is only drawn on request.
         let traced = if ring.formation == Formation::Crowd { highlighted } else { traced };
-        let captions = traffic::draw(&mut sketch, world, &ring, highlighted, waves.last(), traced);
-        nodes::draw(&mut sketch, world, &ring, highlighted);
-        tags::draw(&mut sketch, world, &ring);
-        links::label_faults(&mut sketch, world, &ring);
-        nodes::label_opinions(&mut sketch, world, &ring);
+        let captions = traffic::draw(&mut sketch, self, &ring, highlighted, waves.last(), traced);
+        nodes::draw(&mut sketch, self, &ring, highlighted);
+        tags::draw(&mut sketch, self, &ring);
+        links::label_faults(&mut sketch, self, &ring);
+        nodes::label_opinions(&mut sketch, self, &ring);
         for caption in captions {
             sketch.label(
                 Text::tag(&caption.words, caption.look).optional(),
                 at_one_of(&caption.places),
             );
         }
-        note::draw(&mut sketch, world, &layout, &ring, phi_now, waves.last());
+        note::draw(&mut sketch, self, &layout, &ring, phi_now, waves.last());
         Scene { picks: picks(&ring), ..sketch.finish() }
     }
+}
 
-    fn places(world: &World, view: &View) -> Vec<Option<(f32, f32)>> {
-        if pair::is_shown(world, view)
-            || detections::is_shown(world, view)
-            || layout::is_history_alone(world, view)
-        {
-            return vec![None; world.count()];
-        }
-        let sketch = Sketch::new(view);
-        let ring = Ring::new(&sketch, world, Layout::new(&sketch, world, view).cluster);
-        ring.homes.into_iter().map(|home| Some(home.into())).collect()
+pub fn places(world: &World, view: &View) -> Places {
+    if pair::is_shown(world, view)
+        || detections::is_shown(world, view)
+        || layout::is_history_alone(world, view)
+    {
+        return vec![None; world.count()];
     }
-
-    fn opened(world: &World) -> NodeId {
-        world.record.tracked.subject
-    }
+    let sketch = Sketch::new(view);
+    let ring = Ring::new(&sketch, world, Layout::new(&sketch, world, view).cluster);
+    ring.homes.into_iter().map(|home| Some(home.into())).collect()
 }
 
 /// The node for which the path of the latest news is highlighted: the one that the user points at,

@@ -19,6 +19,7 @@ use crate::settings::Method;
 use crate::trace::probes::{self, Outcome, ProbeTrail};
 use crate::trace::{Belief, OBSERVER, Request, phi};
 use cluster::NodeId;
+use explainer::Simulation;
 use explainer::words::{count, number, seconds};
 use sim::decimal::fixed;
 use sketch::{Point, Sketch, Text};

@@ -20,15 +20,16 @@ mod servers;
 mod timeline;
 mod values;
 
+use crate::World;
 use crate::model::{Role, Server, ServerSet, Servers};
 use crate::server::node_of;
-use crate::settings::ReadMode;
+use crate::settings::{ReadMode, Settings};
 use crate::subjects::current_members;
-use crate::{Rules, World};
-use cluster::{Drawing, NodeId};
+use cluster::{NodeId, Places};
 use draw::scene::Scene;
-use explainer::{Part, View};
+use explainer::{Drawing, Part, View};
 use layout::{Arrangement, Layout};
+use sim::Micros;
 use sketch::{Sketch, Text};
 
 explainer::parts! {
@@ -163,12 +164,13 @@ impl<'a> Frame<'a> {
     }
 }
 
-impl Drawing for Rules {
+impl Drawing<Settings> for World {
+    type ViewCache = ();
     const PARTS: &'static [Part] = Extra::PARTS;
 
-    fn scene(world: &World, view: &View) -> Scene {
+    fn scene(&self, _at: Micros, view: &View, _view_cache: &mut ()) -> Scene {
         let mut sketch = Sketch::new(view);
-        let frame = Frame::new(world, view);
+        let frame = Frame::new(self, view);
         match frame.shown.form {
             Form::Raft => draw_cluster(&mut sketch, &frame),
             Form::Values => values::draw(&mut sketch, &frame),
@@ -177,16 +179,16 @@ impl Drawing for Rules {
         }
         sketch.finish()
     }
+}
 
-    /// Where each server is drawn, so that the user can draw a partition between them.
-    fn places(world: &World, view: &View) -> Vec<Option<(f32, f32)>> {
-        let Frame { layout, shown, .. } = Frame::new(world, view);
-        let place = |centre: sketch::Point| match shown.form {
-            Form::Raft | Form::Timers => Some(centre.into()),
-            Form::Values | Form::Redlock => None,
-        };
-        layout.centres.into_iter().map(place).collect()
-    }
+/// Where each server is drawn, so that the user can draw a partition between them.
+pub fn places(world: &World, view: &View) -> Places {
+    let Frame { layout, shown, .. } = Frame::new(world, view);
+    let place = |centre: sketch::Point| match shown.form {
+        Form::Raft | Form::Timers => Some(centre.into()),
+        Form::Values | Form::Redlock => None,
+    };
+    layout.centres.into_iter().map(place).collect()
 }
 
 fn draw_cluster(sketch: &mut Sketch, frame: &Frame) {

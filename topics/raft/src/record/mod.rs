@@ -12,10 +12,10 @@ use crate::lock::{self, Lock};
 use crate::model::{Entry, LastLogPosition, Role, Server};
 use crate::recent::{self, Highlight, Recent, Refusal};
 use crate::settings::Action;
-use crate::{Rules, World};
-use cluster::{Fault, NodeId, Simulation};
+use crate::{Rules, World, subjects};
+use cluster::{Fault, Label, NodeId, Protocol, Status};
 use derive_where::derive_where;
-use explainer::Tone;
+use explainer::{Import, Tone};
 use sim::Micros;
 
 /// A timer that belongs to no server.
@@ -128,10 +128,12 @@ impl PreviousServerState {
     }
 }
 
-impl Simulation for Rules {
+impl Protocol for Rules {
     type Action = Action;
     type Alarm = Alarm;
     type Record = Record;
+    const IMPORTS: &'static [Import] = crate::import::IMPORTS;
+    const NODE: &'static str = "server";
 
     fn open(world: &mut World) {
         log_start_event(world);
@@ -183,6 +185,18 @@ impl Simulation for Rules {
         /// A follower waits for up to two timeouts, and the election takes some more time.
         const TIMEOUTS: u64 = 3;
         Self::PATIENCE.max(TIMEOUTS * world.settings.election_timeout.micros())
+    }
+
+    fn label(message: &Self::Message) -> Label {
+        subjects::label(message)
+    }
+
+    fn status(world: &World, id: NodeId, node: &Self::Node) -> Status {
+        subjects::status(world, id, node)
+    }
+
+    fn client(world: &World, client: usize) -> Option<String> {
+        world.record.client_status[client].clone()
     }
 }
 

@@ -21,13 +21,13 @@ mod traffic;
 mod watchers;
 mod window;
 
+use crate::World;
 use crate::history::Positions;
 use crate::server::Node;
-use crate::settings::Leaders;
-use crate::{Rules, World};
-use cluster::{Drawing, NodeId};
+use crate::settings::{Leaders, Settings};
+use cluster::{NodeId, Places};
 use draw::scene::Scene;
-use explainer::{Part, Parts, View};
+use explainer::{Drawing, Part, Parts, View};
 use layout::{Layout, Row};
 use sim::{MS, Micros};
 use sketch::{Area, Sketch};
@@ -145,30 +145,31 @@ explainer::parts! {
     }
 }
 
-impl Drawing for Rules {
+impl Drawing<Settings> for World {
+    type ViewCache = ();
     const PARTS: &'static [Part] = Extra::PARTS;
 
-    fn scene(world: &World, view: &View) -> Scene {
+    fn scene(&self, _at: Micros, view: &View, _view_cache: &mut ()) -> Scene {
         let mut sketch = Sketch::new(view);
-        match world.settings.leaders {
-            Leaders::One => draw_rows(&mut sketch, world, view.parts),
-            Leaders::Two => regions::draw(&mut sketch, world),
+        match self.settings.leaders {
+            Leaders::One => draw_rows(&mut sketch, self, view.parts),
+            Leaders::Two => regions::draw(&mut sketch, self),
         }
         sketch.finish()
     }
+}
 
-    fn places(world: &World, view: &View) -> Vec<Option<(f32, f32)>> {
-        let sketch = Sketch::new(view);
-        if world.settings.leaders == Leaders::Two {
-            return regions::places(&sketch);
-        }
-        let layout = Layout::new(&sketch, world, view.parts);
-        let servers = layout.rows.iter().map(|row| row.database.middle());
-        servers
-            .chain(layout.watchers.iter().map(|place| place.figure.middle()))
-            .map(|at| Some(at.into()))
-            .collect()
+pub fn places(world: &World, view: &View) -> Places {
+    let sketch = Sketch::new(view);
+    if world.settings.leaders == Leaders::Two {
+        return regions::places(&sketch);
     }
+    let layout = Layout::new(&sketch, world, view.parts);
+    let servers = layout.rows.iter().map(|row| row.database.middle());
+    servers
+        .chain(layout.watchers.iter().map(|place| place.figure.middle()))
+        .map(|at| Some(at.into()))
+        .collect()
 }
 
 fn draw_rows(sketch: &mut Sketch, world: &World, parts: Parts) {

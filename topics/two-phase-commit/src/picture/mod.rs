@@ -14,11 +14,12 @@ mod timeline;
 mod traffic;
 
 use crate::model::{COORDINATOR, Setup, Variant};
-use crate::{Rules, World};
-use cluster::{Drawing, NodeId};
+use crate::{Settings, World};
+use cluster::{NodeId, Places};
 use draw::scene::Scene;
-use explainer::{Part, View};
+use explainer::{Drawing, Part, View};
 use layout::Layout;
+use sim::Micros;
 use sketch::Sketch;
 
 /// What all parts of the picture need.
@@ -59,22 +60,24 @@ explainer::parts! {
     }
 }
 
-impl Drawing for Rules {
+impl Drawing<Settings> for World {
+    type ViewCache = ();
     const PARTS: &'static [Part] = Extra::PARTS;
 
-    fn scene(world: &World, view: &View) -> Scene {
+    fn scene(&self, _at: Micros, view: &View, _view_cache: &mut ()) -> Scene {
         let mut sketch = Sketch::new(view);
-        let setup = world.settings.setup();
+        let setup = self.settings.setup();
         let layout = Layout::new(&sketch, &setup, view.parts);
         let [shows_queues, shows_timestamps] =
             [Extra::Queues, Extra::Timestamps].map(|part| view.parts.has(part));
         let shows_timers = !view.parts.has(Extra::HideTimers);
-        let stage = &Stage { world, shows_timers, setup, layout, shows_queues, shows_timestamps };
+        let stage =
+            &Stage { world: self, shows_timers, setup, layout, shows_queues, shows_timestamps };
         strips::draw_points(&mut sketch, stage);
         strips::draw_costs(&mut sketch, stage);
         traffic::draw_wires(&mut sketch, stage);
-        for (id, node) in world.nodes() {
-            sketch.hit_area(stage.layout.card(id), cluster::node(id), &world.title(id));
+        for (id, node) in self.nodes() {
+            sketch.hit_area(stage.layout.card(id), cluster::node(id), &self.title(id));
             match (stage.is_table(), stage.is_participant(id)) {
                 (true, true) => table::draw_row(&mut sketch, stage, id, node),
                 (true, false) => table::draw_client(&mut sketch, stage),
@@ -95,9 +98,9 @@ impl Drawing for Rules {
         notes::draw(&mut sketch, stage);
         sketch.finish()
     }
+}
 
-    fn places(world: &World, view: &View) -> Vec<Option<(f32, f32)>> {
-        let layout = Layout::new(&Sketch::new(view), &world.settings.setup(), view.parts);
-        world.nodes().map(|(id, _)| Some(layout.card(id).middle().into())).collect()
-    }
+pub fn places(world: &World, view: &View) -> Places {
+    let layout = Layout::new(&Sketch::new(view), &world.settings.setup(), view.parts);
+    world.nodes().map(|(id, _)| Some(layout.card(id).middle().into())).collect()
 }

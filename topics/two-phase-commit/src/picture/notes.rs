@@ -6,6 +6,7 @@ use super::coordinators::successor;
 use crate::model::{COORDINATOR, FIRST_PARTICIPANT, Outcome, Point, State, Variant};
 use crate::record::{self, Incident};
 use cluster::NodeId;
+use explainer::Simulation;
 use sketch::{Sketch, Text};
 
 pub fn draw(sketch: &mut Sketch, stage: &Stage) {

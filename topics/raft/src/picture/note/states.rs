@@ -13,6 +13,7 @@ use crate::record::leader;
 use crate::regions::waits_for_other_region;
 use crate::subjects::{are_connected, command_text};
 use cluster::{NodeId, letter};
+use explainer::Simulation;
 use explainer::words::milliseconds;
 
 /// How many of the latest writes, or of the entries at the end of a log, are searched.
