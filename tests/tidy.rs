@@ -96,7 +96,7 @@ const SYNONYMS: [(&str, &[&str]); 7] = [
     ("world", &["simulation", "sim"]),
 ];
 
-/// A trait of the contract or of a kit, and the module in which a topic implements it.
+/// A trait of the contract, and the module in which a topic implements it.
 const TRAIT_MODULES: [(&str, &str); 4] = [
     ("Actions", "actions"),
     ("Drawing", "picture"),
@@ -116,8 +116,10 @@ fn every_topic_has_the_same_names_for_its_modules() {
             let files = [format!("{name}.rs"), format!("{name}/mod.rs")];
             files.iter().find_map(|file| fs::read_to_string(src.join(file)).ok())
         };
+        let is_on_kit = module("lib").is_some_and(|text| text.contains("impl Explainer<Settings>"));
+        let parameter = if is_on_kit { "<Settings>" } else { "" };
         let implements = |name: &str, what: &str| {
-            module(name).is_some_and(|text| text.contains(&format!("impl {what} for")))
+            module(name).is_some_and(|text| text.contains(&format!("impl {what}{parameter} for")))
         };
         for name in REQUIRED_MODULES {
             assert!(module(name).is_some(), "{place} has no module {name}");
@@ -134,7 +136,7 @@ fn every_topic_has_the_same_names_for_its_modules() {
             assert!(implements(name, what), "{place}: implement {what} in the module {name}");
         }
         // On a kit, the world is the kit's.
-        if implements("lib", "Explainer") {
+        if !is_on_kit {
             assert!(
                 implements("world", "Simulation"),
                 "{place}: implement Simulation in the module world"
