@@ -17,12 +17,8 @@ impl Subjects<Settings> for World {
         flow::followable(subjects(self))
     }
 
-    fn name(&self, subject: Subject) -> Option<String> {
-        Some(flow::find(subjects(self), subject)?.name)
-    }
-
-    fn state(&self, subject: Subject) -> Option<String> {
-        Some(flow::find(subjects(self), subject)?.state)
+    fn subject_info(&self, subject: Subject) -> Option<explainer::SubjectInfo> {
+        flow::find(subjects(self), subject).map(Into::into)
     }
 
     fn describe(&self, _at: Micros) -> String {

@@ -35,6 +35,12 @@ impl SubjectInfo {
     }
 }
 
+impl From<SubjectInfo> for explainer::SubjectInfo {
+    fn from(SubjectInfo { name, state, .. }: SubjectInfo) -> Self {
+        explainer::SubjectInfo { name, state }
+    }
+}
+
 /// The entry of `subjects` that describes `subject`.
 pub fn find(subjects: Vec<SubjectInfo>, subject: Subject) -> Option<SubjectInfo> {
     subjects.into_iter().find(|info| info.subject == subject)
