@@ -35,6 +35,15 @@ fn only_the_page_needs_the_libraries_of_the_browser() {
 }
 
 #[test]
+fn a_change_to_the_lessons_compiles_no_topic() {
+    let users = packages("--workspace --edges=normal --invert=teaching");
+    assert!(users.contains(&"moving-parts".into()));
+    for entry in moving_parts::explainers::REGISTRY {
+        assert!(!users.contains(&entry.meta.slug.into()), "{}", entry.meta.slug);
+    }
+}
+
+#[test]
 fn cargo_run_says_how_to_start_the_site() {
     let said = String::from_utf8(cargo("run --quiet").stderr).expect("text");
     assert!(said.contains("run `cargo xtask serve`"), "{said}");

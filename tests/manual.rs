@@ -33,9 +33,9 @@ fn the_readme_lists_every_topic_in_its_category() {
 
 #[test]
 fn the_page_on_kits_lists_their_topics() {
-    let topics_with = |kit_trait: &str| {
+    let topics_with = |kit: &str| {
         let is_on_kit = |slug: &&str| {
-            read(&format!("topics/{slug}/src/lib.rs")).contains(&format!("{kit_trait} for "))
+            read(&format!("topics/{slug}/src/lib.rs")).contains(&format!("= {kit}::World<"))
         };
         let slugs: BTreeSet<_> =
             REGISTRY.iter().map(|entry| entry.meta.slug).filter(is_on_kit).collect();
@@ -43,9 +43,22 @@ fn the_page_on_kits_lists_their_topics() {
     };
     let row = format!(
         "| its topics | {} |",
-        ["Protocol", "Topic", "Structure"].map(topics_with).join(" | ")
+        ["cluster", "flow", "steps"].map(topics_with).join(" | ")
     );
     assert!(read("docs/kits.md").contains(&row), "docs/kits.md should have the row: {row}");
+}
+
+#[test]
+fn the_map_has_a_line_for_each_shared_crate() {
+    let map = read("docs/architecture.md");
+    let mut manifests = Vec::new();
+    files(&root().join("crates"), "Cargo.toml", &mut manifests);
+    assert!(manifests.len() > 20);
+    for manifest in manifests {
+        let folders: Vec<_> = manifest.iter().map(|name| name.to_string_lossy()).collect();
+        let [.., group, name, _] = &folders[..] else { panic!("{manifest:?}") };
+        assert!(map.contains(&format!("| `{group}/{name}` |")), "add {name} to the map");
+    }
 }
 
 #[test]
