@@ -41,10 +41,8 @@ fn the_page_on_kits_lists_their_topics() {
             REGISTRY.iter().map(|entry| entry.meta.slug).filter(is_on_kit).collect();
         slugs.iter().map(|slug| format!("`{slug}`")).collect::<Vec<_>>().join(", ")
     };
-    let row = format!(
-        "| its topics | {} |",
-        ["cluster", "flow", "steps"].map(topics_with).join(" | ")
-    );
+    let row =
+        format!("| its topics | {} |", ["cluster", "flow", "steps"].map(topics_with).join(" | "));
     assert!(read("docs/kits.md").contains(&row), "docs/kits.md should have the row: {row}");
 }
 

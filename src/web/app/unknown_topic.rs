@@ -27,8 +27,9 @@ fn message(slug: &str) -> String {
     let slug = link::shorten(slug);
     let typed = slug.to_lowercase().replace(' ', "-");
     // An author may also have typed a topic's title.
-    let names =
-        |card: &topics::Card| [card.slug.into(), card.title.to_lowercase().replace(' ', "-")];
+    let names = |card: &topics::Card| {
+        [card.slug.into(), card.label().title.to_lowercase().replace(' ', "-")]
+    };
     let all: Vec<String> = topics::CARDS.iter().flat_map(names).collect();
     let all: Vec<&str> = all.iter().map(String::as_str).collect();
     let nearest = similar::get_close_matches(&*typed, &all, 1, LEAST_SIMILARITY);

@@ -16,12 +16,7 @@ use wasm_split_helpers::{SplitLoaderError, wasm_split};
 /// What the page knows of an explainer before the explainer is loaded.
 pub struct Card {
     pub slug: &'static str,
-    pub title: &'static str,
-    pub category: Category,
-    /// The component of the system map that links to this explainer, with the link's text.
-    pub map_link: Option<(Component, &'static str)>,
-    /// The name of the explainer's `SharedInput`.
-    pub shared_input: Option<&'static str>,
+    index: Index,
     /// How many corrections its model has had: see `explainer::revision`.
     pub corrections: usize,
     /// Loads the explainer without its extras.
@@ -29,7 +24,23 @@ pub struct Card {
     load_extras: fn() -> LoadingPart<Extras>,
 }
 
+/// What lists and links say about an explainer.
+pub struct Label {
+    pub title: &'static str,
+    pub category: Category,
+    /// The component of the system map that links to this explainer, with the link's text.
+    pub map_link: Option<(Component, &'static str)>,
+    /// The name of the explainer's `SharedInput`.
+    pub shared_input: Option<&'static str>,
+}
+
 impl Card {
+    /// A figure has no lists of topics. It does not download the labels, because they have a table
+    /// of their own.
+    pub fn label(&self) -> &'static Label {
+        &LABELS[self.index as usize]
+    }
+
     /// Loads the explainer without its extras, and the parsers that these links need.
     pub async fn load_without_extras(
         &self,
@@ -134,11 +145,14 @@ macro_rules! cards {
             }
         })*
 
-        /// Every explainer.
-        pub static CARDS: &[Card] = &[$({
+        /// A topic's place in `CARDS` and `LABELS`.
+        #[derive(Clone, Copy)]
+        #[expect(non_camel_case_types, reason = "the variants are the names of crates")]
+        enum Index { $($topic),* }
+
+        static LABELS: &[Label] = &[$({
             type Topic = ::$topic::Registered;
-            Card {
-                slug: Topic::META.slug,
+            Label {
                 title: Topic::META.title,
                 category: ::$topic::REGISTRATION.listing.category,
                 map_link: ::$topic::REGISTRATION.listing.map_link,
@@ -146,6 +160,15 @@ macro_rules! cards {
                     Some(input) => Some(input.name),
                     None => None,
                 },
+            }
+        }),*];
+
+        /// Every explainer.
+        pub static CARDS: &[Card] = &[$({
+            type Topic = ::$topic::Registered;
+            Card {
+                slug: Topic::META.slug,
+                index: Index::$topic,
                 corrections: Topic::META.corrections.len(),
                 load: || Box::pin($topic::entry()),
                 load_extras: || Box::pin($topic::extras()),

@@ -7,6 +7,7 @@ use super::status::Status;
 use super::studies::StudyList;
 use super::{Host, OpenedLink, PageState, Side, opening, reload};
 use crate::state::explore::demonstration;
+use crate::web::dom::owned::memo;
 use explainer::{Entry, Meta};
 use leptos::prelude::*;
 use link::Link;
@@ -83,7 +84,7 @@ impl PageContext {
     where
         T: Default + PartialEq + Send + Sync + 'static,
     {
-        Memo::new(move |_| self.with(&read))
+        memo(move |_| self.with(&read))
     }
 
     /// Like `with`, but the caller does not rerun as time passes. It reruns only when the run's
@@ -101,7 +102,7 @@ impl PageContext {
     where
         T: Default + PartialEq + Send + Sync + 'static,
     {
-        Memo::new(move |_| self.with_input(&read))
+        memo(move |_| self.with_input(&read))
     }
 
     /// Runs commands, and updates whatever they have changed. `command` must use its argument, not

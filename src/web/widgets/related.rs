@@ -1,5 +1,6 @@
 //! Links to related topics, and to those that can run with the same input.
 
+use crate::web::dom::owned::memo;
 use crate::web::dom::rows::bind_rows;
 use crate::web::dom::site::{self, SiteLink};
 use crate::web::loading::topics::{self, CARDS, Card, current_fragment};
@@ -13,7 +14,7 @@ use link::Link;
 pub fn RelatedTopics() -> impl IntoView {
     let page = use_page();
     let with_same_input = page.input_memo(links_with_same_input);
-    let links = Memo::new(move |_| {
+    let links = memo(move |_| {
         let related =
             page.extras().with(|run| run.related()).into_iter().flatten().flat_map(links_to);
         let mut links = with_same_input.get();
@@ -38,7 +39,7 @@ pub fn RelatedTopics() -> impl IntoView {
 /// The text and the URL fragment of a link to each other topic that can run with this run's input.
 fn links_with_same_input(state: &PageState) -> Vec<(String, String)> {
     let slug = state.topic.meta().slug;
-    let Some(input) = topics::find(slug).and_then(|card| card.shared_input) else {
+    let Some(input) = topics::find(slug).and_then(|card| card.label().shared_input) else {
         return Vec::new();
     };
     let parts = state.extras().map(|run| run.shared_parameters()).unwrap_or_default();
@@ -48,11 +49,11 @@ fn links_with_same_input(state: &PageState) -> Vec<(String, String)> {
     let seed = state.run().link().seed;
     let link_to = |card: &Card| {
         let link = Link { slug: card.slug.into(), parts: parts.clone(), seed, ..Link::default() };
-        (format!("The same {input} in “{}”", card.title), current_fragment(link))
+        (format!("The same {input} in “{}”", card.label().title), current_fragment(link))
     };
     CARDS
         .iter()
-        .filter(|card| card.shared_input == Some(input) && card.slug != slug)
+        .filter(|card| card.label().shared_input == Some(input) && card.slug != slug)
         .map(link_to)
         .collect()
 }
@@ -64,7 +65,8 @@ fn links_to(neighbour: RelatedLink) -> Vec<(String, String)> {
         RelatedLink::Component(component) => {
             // Some topics declare that they explain this component of a system.
             let link_to = |card: &Card| {
-                let (_, name) = card.map_link.filter(|(explained, _)| *explained == component)?;
+                let (_, name) =
+                    card.label().map_link.filter(|(explained, _)| *explained == component)?;
                 Some((format!("{}: {name}", component.names()[0]), format!("#/{}", card.slug)))
             };
             CARDS.iter().filter_map(link_to).collect()

@@ -19,7 +19,7 @@ use web_sys::{Element, Event, KeyboardEvent};
 
 /// A topic as the bar's menus list it.
 pub fn listed(card: &Card) -> Topic {
-    Topic { slug: card.slug, title: card.title, category: card.category }
+    Topic { slug: card.slug, title: card.label().title, category: card.label().category }
 }
 
 pub fn all_topics() -> Vec<Topic> {

@@ -105,7 +105,7 @@ fn LessonRow<'a>(open: OpenCourse<'a>, item: &'a Item) -> impl IntoView + use<> 
     };
     let topic = match &item.lesson {
         LessonRef::Ours { topic, .. } => {
-            topics::find(topic).map(|card| view! { <small>{card.title}</small> })
+            topics::find(topic).map(|card| view! { <small>{card.label().title}</small> })
         }
         LessonRef::Own(_) => None,
     };

@@ -194,7 +194,7 @@ fn TopicLink(card: &'static Card, about: String) -> impl IntoView {
     view! {
         <RoundLink fragment=with_topics(PRACTICE, &[card.slug])>
             <Thumbnail file=topic_thumbnail(card.slug) />
-            <b>{card.title}</b>
+            <b>{card.label().title}</b>
             <small>{about}</small>
         </RoundLink>
     }

@@ -61,7 +61,7 @@ impl Row {
 
 fn topic_of(item: &Item) -> Option<&'static str> {
     let (link, _) = link::parse(item.fragment()?);
-    Some(topics::find(&link.slug)?.title)
+    Some(topics::find(&link.slug)?.label().title)
 }
 
 #[component]
