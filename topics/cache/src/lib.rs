@@ -5,23 +5,21 @@
 //! has a map of the code. This file registers the explainer, with its sources and simplifications.
 
 mod actions;
-mod faults;
+pub mod faults;
 pub mod import;
-mod key_names;
+pub mod key_names;
 mod latest_action;
 mod listing;
 mod naming;
-mod observer;
-mod picture;
+pub mod observer;
+pub mod picture;
 mod protocol;
-mod readouts;
-mod settings;
-mod steady_state;
-mod subjects;
-#[cfg(test)]
-mod tests;
+pub mod readouts;
+pub mod settings;
+pub mod steady_state;
+pub mod subjects;
 mod types;
-mod wording;
+pub mod wording;
 mod world;
 
 pub use settings::Settings;
@@ -197,7 +195,3 @@ impl Explainer for World {
     const STROKES: Option<&'static dyn Strokes<Self>> = Some(&picture::gestures::Drags);
     const STUDIES: Option<&'static dyn Studies<Self>> = Some(&readouts::miss_ratios::PolicyStudies);
 }
-
-#[cfg(test)]
-#[path = "../tests/main.rs"]
-mod suite;

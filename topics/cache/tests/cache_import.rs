@@ -1,9 +1,9 @@
 //! Imports of request traces: lists of keys, tables, the output of `redis-cli monitor`, and damaged
 //! text.
 
-use crate::import::{Answer, IMPORTS, MOST, Trace, TraceReader};
-use crate::model::trace::{Op, decoded};
-use crate::model::{Cache, Policy};
+use cache::import::{Answer, IMPORTS, MOST, Trace, TraceReader};
+use cache::model::trace::{Op, decoded};
+use cache::model::{Cache, Policy};
 use draw::scene::Scene;
 use explainer::own_data::{Finding, Import, ImportAnalysis, Rows, Text};
 use parsers::paste::{self, Paste};

@@ -5,7 +5,7 @@
 //! comparison for the documentation.
 
 use super::runs;
-use crate::model::{Cache, EvictionReason, Key, Optimal, Policy, next_uses};
+use cache::model::{Cache, EvictionReason, Key, Optimal, Policy, next_uses};
 use serde_json::Value;
 use sha2::{Digest, Sha256};
 use testkit::Json;

@@ -3,8 +3,8 @@
 //! `runs::agrees` registers a passed comparison for the documentation.
 
 use super::runs;
-use crate::model::{Cache, Key, Policy};
-use crate::settings::{Loads, Setting, Settings};
+use cache::model::{Cache, Key, Policy};
+use cache::settings::{Loads, Setting, Settings};
 use explainer::SettingRules;
 use serde_json::Value;
 use std::ops::RangeBounds;

@@ -1,7 +1,7 @@
 //! Tests the import of pasted errors and configurations of caches. For each known error,
 //! `errors.tsv` names a simulation run that reproduces it.
 
-use crate::REGISTRATION;
+use cache::REGISTRATION;
 use testkit::pastes::errors;
 
 #[test]
@@ -48,7 +48,7 @@ fn settings_are_taken_however_they_are_written() {
 fn a_real_cache_is_offered_only_remedies_with_a_recipe() {
     for product in ["unknown", "redis", "caffeine", "spring-redis", "spring-caffeine", "nginx"] {
         let link = link::parse(&format!("#/cache?product={product}&write=set&ttl=600000")).0;
-        let plan = crate::faults::plan(&*(REGISTRATION.entry.open)(&link).0).unwrap();
+        let plan = cache::faults::plan(&*(REGISTRATION.entry.open)(&link).0).unwrap();
         let remedies: Vec<_> =
             plan.guarantees.iter().flat_map(|guarantee| &guarantee.remedies).collect();
         assert!(!remedies.is_empty());

@@ -1,12 +1,19 @@
-//! The test suite that all topics share, and this topic's own tests. `src/lib.rs` includes this
-//! module.
+//! The test suite that all topics share, and this topic's own tests.
+#![cfg(test)]
 
 mod cache_import;
 mod caching;
 mod caffeine;
+mod charts;
 mod diagnosis;
+mod miss_ratios;
 mod naming;
+mod picture;
+mod whole_runs;
+mod wording;
+mod wrapped;
 
+use cache::REGISTRATION;
 use testkit::facts::RunFacts;
 
 testkit::suite!(
@@ -26,10 +33,10 @@ fn must_hold(facts: &RunFacts, check: &str) -> bool {
 
 #[test]
 fn the_search_finds_the_known_answers() {
-    testkit::failures::the_search_finds_the_known_answers(&crate::REGISTRATION);
+    testkit::failures::the_search_finds_the_known_answers(&REGISTRATION);
 }
 
 #[test]
 fn all_offered_lines_have_been_tried() {
-    testkit::remedies::all_offered_lines_have_been_tried(&crate::REGISTRATION);
+    testkit::remedies::all_offered_lines_have_been_tried(&REGISTRATION);
 }

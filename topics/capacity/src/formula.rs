@@ -194,20 +194,3 @@ pub fn addends(eval: &Eval, line: usize) -> Option<Vec<usize>> {
     let items = eval.uses(line);
     if is_sum(eval.expression(line)?) && items.len() > 1 { Some(items.to_vec()) } else { None }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::presets::Preset;
-
-    #[test]
-    fn continued_lines_and_sums_are_written_in_full() {
-        let eval = Eval::new(
-            "a = 5\nb = 7\ntotal\n* 3",
-            Preset::Empty,
-            crate::prices::PriceList::Own,
-            &[],
-        );
-        assert_eq!([2, 3].map(|line| formula(&eval, line, &|_| true)), ["total", "12 * 3"]);
-    }
-}

@@ -6,31 +6,29 @@ mod actions;
 mod bottleneck;
 mod currency;
 mod edit;
-mod eval;
+pub mod eval;
 mod export;
-mod formula;
+pub mod formula;
 mod guess;
-mod import;
+pub mod import;
 mod impossible;
 mod kafka;
 mod listing;
 mod names;
 mod order;
-mod page;
-mod picture;
-mod presets;
-mod prices;
+pub mod page;
+pub mod picture;
+pub mod presets;
+pub mod prices;
 mod quantity;
 mod reading;
 mod readouts;
 mod services;
-mod settings;
+pub mod settings;
 mod sliders;
 mod solve;
 mod study;
 mod subjects;
-#[cfg(test)]
-mod tests;
 mod world;
 
 pub use settings::Settings;
@@ -197,7 +195,3 @@ impl Explainer for World {
         kafka::simulator_link(&self.eval).into_iter().collect()
     }
 }
-
-#[cfg(test)]
-#[path = "../tests/main.rs"]
-mod suite;

@@ -1,10 +1,15 @@
-//! The tests that `testkit` runs for every topic, and this topic's own. `src/lib.rs` includes this
-//! module.
+//! The tests that `testkit` runs for every topic, and this topic's own.
+#![cfg(test)]
 
+mod blocks;
+mod day;
 mod estimate;
+mod formula;
 mod own_names;
 mod sliders;
+mod topic;
 
+use capacity::REGISTRATION;
 use testkit::facts::RunFacts;
 
 testkit::suite!(

@@ -4,7 +4,8 @@ use draw::scene::Shape;
 use explainer::{Player, View};
 
 fn open(query: &str) -> Box<dyn Player> {
-    let (player, complaints) = (crate::ENTRY.open)(&link::parse(&format!("#/capacity?{query}")).0);
+    let (player, complaints) =
+        (capacity::ENTRY.open)(&link::parse(&format!("#/capacity?{query}")).0);
     assert!(complaints.is_empty(), "{complaints:?}");
     player
 }

@@ -3,7 +3,7 @@
 use explainer::Player;
 
 fn with_sheet(text: &str) -> Box<dyn Player> {
-    let (mut player, _) = testkit::steps::open(&crate::REGISTRATION, "");
+    let (mut player, _) = testkit::steps::open(&capacity::REGISTRATION, "");
     player.set_text(text);
     player
 }
@@ -43,7 +43,7 @@ fn a_typed_value_changes_only_its_number() {
 
 #[test]
 fn a_number_within_a_calculation_says_what_it_is() {
-    let (player, _) = testkit::steps::open(&crate::REGISTRATION, "preset=service");
+    let (player, _) = testkit::steps::open(&capacity::REGISTRATION, "preset=service");
     let labels: Vec<_> = player.sliders().unwrap().into_iter().map(|slider| slider.label).collect();
     for label in [
         "requests: rate per user",
@@ -71,7 +71,7 @@ fn every_slider_of_every_preset_shows_the_end_to_which_it_was_moved() {
     let preset = with_sheet("").schema()[0];
     for word in (0..=preset.range().1).map(|value| preset.write(value)) {
         let query = format!("preset={word}&order=1-spare");
-        let (player, _) = testkit::steps::open(&crate::REGISTRATION, &query);
+        let (player, _) = testkit::steps::open(&capacity::REGISTRATION, &query);
         let before = player.sliders().unwrap();
         for nth in 0..before.len() {
             let stops = player.slider_values(nth);
@@ -82,7 +82,7 @@ fn every_slider_of_every_preset_shows_the_end_to_which_it_was_moved() {
                 let text = player
                     .text_with_slider_at(nth, end)
                     .unwrap_or_else(|why| panic!("{word}, {end}: {why}"));
-                let (mut moved, _) = testkit::steps::open(&crate::REGISTRATION, &query);
+                let (mut moved, _) = testkit::steps::open(&capacity::REGISTRATION, &query);
                 moved.set_text(&text);
                 assert_eq!(moved.sliders().unwrap(), expected, "{word}");
             }

@@ -6,11 +6,11 @@ pub mod model;
 mod network;
 mod picture;
 mod readouts;
-mod replica;
+pub mod replica;
 mod settings;
 mod story;
 mod subjects;
-mod words;
+pub mod words;
 mod workload;
 mod world;
 
@@ -91,7 +91,3 @@ impl Explainer for World {
         ("File sync keeps both versions", "#/file-sync?lesson=conflict.1"),
     ];
 }
-
-#[cfg(test)]
-#[path = "../tests/main.rs"]
-mod suite;

@@ -98,18 +98,3 @@ pub fn operation(operation: &Operation) -> String {
 pub fn count_distinct(values: &[String]) -> usize {
     values.iter().enumerate().filter(|(index, value)| !values[..*index].contains(value)).count()
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::model::sequence::Sequence;
-
-    #[test]
-    fn a_long_text_is_quoted_where_it_has_changed() {
-        let quote = |before, now| reading_at_change(before, &Replica::Sequence(Sequence::new(now)));
-        let alphabet = "abcdefghijklmnopqrstuvwxyz";
-        assert_eq!(quote("ca", "cat"), "“cat”");
-        assert_eq!(quote(&alphabet[1..], alphabet), "“abcdefghijklmnopqrs…”");
-        assert_eq!(quote(&alphabet[..25], alphabet), "“…hijklmnopqrstuvwxyz”");
-    }
-}

@@ -2,12 +2,12 @@
 //! describes the sessions.
 
 use super::runs;
-use crate::model::Author;
-use crate::model::counter::{Counter, CounterRule};
-use crate::model::ot::{Edit, Operation, Site, Step, Tie};
-use crate::model::register::{Register, RegisterRule};
-use crate::model::sequence::Sequence;
-use crate::model::set::{Set, SetRule};
+use crdt::model::Author;
+use crdt::model::counter::{Counter, CounterRule};
+use crdt::model::ot::{Edit, Operation, Site, Step, Tie};
+use crdt::model::register::{Register, RegisterRule};
+use crdt::model::sequence::Sequence;
+use crdt::model::set::{Set, SetRule};
 use serde_json::{Value, json};
 use std::collections::VecDeque;
 use testkit::Json;

@@ -1,8 +1,11 @@
-//! The tests that every topic must pass, and this topic's own. `src/lib.rs` includes this module.
+//! The tests that every topic must pass, and this topic's own.
+#![cfg(test)]
 
 mod libraries;
 mod whole_runs;
+mod words;
 
+use crdt::REGISTRATION;
 use testkit::facts::RunFacts;
 
 testkit::suite!(

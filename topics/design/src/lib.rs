@@ -2,7 +2,7 @@
 
 mod actions;
 mod editor;
-mod examples;
+pub mod examples;
 mod form;
 mod import;
 mod listing;
@@ -76,7 +76,3 @@ impl Explainer for World {
         links
     }
 }
-
-#[cfg(test)]
-#[path = "../tests/main.rs"]
-mod suite;

@@ -3,7 +3,7 @@
 
 use super::building::press;
 use super::runs::run;
-use crate::examples::EXAMPLES;
+use design::examples::EXAMPLES;
 use draw::scene::Shape;
 use explainer::form::Command;
 use explainer::{Camera, Drawn, Player, View};
@@ -65,7 +65,7 @@ fn a_moved_part_lands_under_the_pointer_and_changes_nothing_else() {
         assert_near(middle(player, &view, "app"), to);
         assert_near(middle(player, &view, "db"), db);
         assert_eq!((player.now(), player.readouts()), (3 * SECOND, readouts));
-        assert_link_opens_same_run(&crate::ENTRY, player);
+        assert_link_opens_same_run(&design::ENTRY, player);
         press(player, &["design/board/tidy"]);
         assert_eq!(player.annotated_text().text, THREE);
     }
@@ -105,7 +105,7 @@ fn a_note_keeps_its_words_and_cannot_add_lines() {
     let player = &mut *with_text(THREE);
     drop_at(player, "design/board/new-note", (300.0, 120.0));
     press(player, &["design/board/write-note/0=#1 <b>\nx: cache"]);
-    let reading = crate::model::read(&player.annotated_text().text);
+    let reading = design::model::read(&player.annotated_text().text);
     assert_eq!(
         (reading.design.parts.len(), &*reading.arrangement.notes[0].words),
         (3, "#1 <b> x: cache")
@@ -129,7 +129,7 @@ fn a_note_keeps_its_words_and_cannot_add_lines() {
 
 #[test]
 fn parts_may_still_be_called_place_and_note() {
-    let reading = crate::model::read(
+    let reading = design::model::read(
         "place clients -> note\nnote: service -> at\nat database\nplace at at 5% 5%",
     );
     assert_eq!(
@@ -167,7 +167,7 @@ fn a_crash_keeps_its_time_when_a_part_is_moved() {
 
 #[test]
 fn parts_that_are_dropped_from_left_to_right_form_a_chain() {
-    let player = &mut *with_text(crate::workbench::NOTHING);
+    let player = &mut *with_text(design::workbench::NOTHING);
     for (kind, x) in [("balancer", 320.0), ("service", 540.0), ("database", 760.0)] {
         drop_at(player, &format!("design/add/{kind}"), (x, 300.0));
     }

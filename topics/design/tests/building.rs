@@ -2,9 +2,9 @@
 //! form's controls, and `verdict` reads what the form says about the design.
 
 use super::runs::run;
-use crate::examples::EXAMPLES;
-use crate::model::{CHALLENGES, Kind, MOST_BYTES};
-use crate::workbench::{Run, part_subject};
+use design::examples::EXAMPLES;
+use design::model::{CHALLENGES, Kind, MOST_BYTES};
+use design::workbench::{Run, part_subject};
 use explainer::form::{Cell, Command, Control, TextStyle};
 use explainer::{Parts, Player, View};
 use sim::SECOND;
@@ -70,7 +70,7 @@ fn a_shortener_is_built_from_nothing_broken_mended_and_shared() {
         &["design/set/balancer/machines=2", "design/set/db/replicas=2", "page/Test", "break"],
     );
     assert!(says(player, "No single point of failure"));
-    assert_link_opens_same_run(&crate::ENTRY, player);
+    assert_link_opens_same_run(&design::ENTRY, player);
 }
 
 #[test]
@@ -110,18 +110,18 @@ fn every_kind_of_part_is_joined_when_it_is_added() {
         for selected in 0..5 {
             let run = Run::new(EXAMPLES[0].text, None, 1);
             let add = Command::new(&format!("design/add/{}", kind.word()), "");
-            let text = crate::workbench::command(&run, Some(part_subject(selected)), &add)
+            let text = design::workbench::command(&run, Some(part_subject(selected)), &add)
                 .expect("room for it")
                 .text;
             // A queue is complete only with its workers.
             let workers = Command::new("design/add/workers", "");
             let finished = || {
-                crate::workbench::command(&Run::new(&text, None, 1), None, &workers)
+                design::workbench::command(&Run::new(&text, None, 1), None, &workers)
                     .expect("room")
                     .text
             };
             let text = if kind == Kind::Queue { finished() } else { text };
-            let problems = crate::model::read(&text).problems;
+            let problems = design::model::read(&text).problems;
             assert!(
                 problems
                     .iter()
@@ -180,7 +180,7 @@ fn a_challenge_fixes_its_load_and_gives_a_verdict() {
     assert_eq!(verdict(player).0, TextStyle::Bad);
     press(player, &["design/set/app/machines=2"]);
     assert!(verdict(player).1.starts_with("Passed"));
-    assert_link_opens_same_run(&crate::ENTRY, player);
+    assert_link_opens_same_run(&design::ENTRY, player);
 }
 
 #[test]
@@ -197,7 +197,7 @@ fn every_example_meets_its_goals_and_fits_every_room() {
         }
     }
     let largest =
-        Run::new(crate::examples::Example::find("marketplace").expect("an example").text, None, 1);
+        Run::new(design::examples::Example::find("marketplace").expect("an example").text, None, 1);
     assert_eq!((largest.design().parts.len(), largest.design().rate()), (30, 100_000));
 }
 

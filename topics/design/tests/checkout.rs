@@ -126,7 +126,7 @@ fn a_wire_is_selected_and_removed() {
     player.set_follow(
         scene.hit(left.midpoint(right), top.midpoint(bottom), 4.0).and_then(|hit| hit.subject),
     );
-    assert_link_opens_same_run(&crate::ENTRY, player);
+    assert_link_opens_same_run(&design::ENTRY, player);
     let removal = player.form().and_then(|form| form.board?.removal).expect("a way to remove it");
     press(player, &[&removal]);
     assert!(

@@ -1,11 +1,13 @@
-//! The test suite that all topics share, and this topic's own tests. `src/lib.rs` includes this
-//! module.
+//! The test suite that all topics share, and this topic's own tests.
+#![cfg(test)]
 
 mod board;
 mod building;
 mod checkout;
 mod manual;
+mod shop;
 
+use design::REGISTRATION;
 use testkit::facts::RunFacts;
 
 testkit::suite!(walk_steps: 40, must_hold: must_hold, features: [form, notepad]);

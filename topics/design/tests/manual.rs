@@ -1,6 +1,6 @@
 //! Checks that the manual `FORMAT.md` agrees with the parser of designs.
 
-use crate::model::{Kind, Spec, read};
+use design::model::{Kind, Spec, read};
 
 #[test]
 fn the_manual_has_a_working_example_and_every_option() {

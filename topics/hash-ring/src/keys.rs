@@ -74,17 +74,3 @@ pub fn generate_keys(n: u32, seed: u64) -> Rc<KeySet> {
     }
     Rc::new(keys)
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn no_two_keys_are_the_same() {
-        for n in [10, 1_000, 20_000] {
-            let keys = generate_keys(n, 7);
-            let distinct: std::collections::BTreeSet<&[u8]> = keys.iter().collect();
-            assert_eq!(distinct.len(), n as usize);
-        }
-    }
-}

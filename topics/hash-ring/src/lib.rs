@@ -8,12 +8,12 @@ mod actions;
 mod amounts;
 mod assignment;
 mod captions;
-mod cassandra;
+pub mod cassandra;
 mod change;
 mod failures;
 mod handover;
 mod import;
-mod keys;
+pub mod keys;
 mod listing;
 mod lookup;
 mod naming;
@@ -23,11 +23,11 @@ mod readouts;
 mod redis;
 mod resize;
 mod servers;
-mod settings;
-mod shop;
+pub mod settings;
+pub mod shop;
 mod start;
 mod study;
-mod subjects;
+pub mod subjects;
 mod tracing;
 mod typical;
 mod whole_change;
@@ -155,7 +155,3 @@ impl Explainer for World {
     const STROKES: Option<&'static dyn Strokes<Self>> = Some(&picture::RingGestures);
     const STUDIES: Option<&'static dyn Studies<Self>> = Some(&study::SpreadStudies);
 }
-
-#[cfg(test)]
-#[path = "../tests/main.rs"]
-mod suite;

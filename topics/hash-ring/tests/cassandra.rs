@@ -6,9 +6,9 @@
 
 use super::ring::open;
 use super::runs;
-use crate::cassandra::allocator::{Member, Newcomer, allocate};
-use crate::{Settings, World};
 use explainer::{Player, SettingsSchema, Simulation};
+use hash_ring::cassandra::allocator::{Member, Newcomer, allocate};
+use hash_ring::{Settings, World};
 use testkit::Json;
 
 const DATA_GB: f64 = 1_000_000.0;
@@ -168,8 +168,8 @@ fn allocated_tokens_are_as_recorded() {
 /// The per cent of the data on each node of a cluster whose tokens were allocated for three
 /// replicas.
 fn owns(servers: usize, racks: u32, tokens: u32, keyspace_replicas: usize, seed: u64) -> Vec<f64> {
-    let placement = crate::settings::KeyPlacement::Cassandra;
-    let allocation = crate::settings::Allocation::Allocated;
+    let placement = hash_ring::settings::KeyPlacement::Cassandra;
+    let allocation = hash_ring::settings::Allocation::Allocated;
     let settings = Settings {
         servers,
         racks,

@@ -1,7 +1,7 @@
 //! Tests the import of pasted error messages and configurations. For each known error, `errors.tsv`
 //! names a simulation run that reproduces it.
 
-use crate::REGISTRATION;
+use hash_ring::REGISTRATION;
 use testkit::pastes::errors;
 
 #[test]

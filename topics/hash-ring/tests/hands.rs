@@ -10,7 +10,7 @@ const SHOP: &str = "names=shop&servers=3&vnodes=2&keys=24";
 
 fn view() -> View {
     View {
-        parts: Parts::ALL.with_buttons(<crate::Registered as explainer::Drawing>::PARTS),
+        parts: Parts::ALL.with_buttons(<hash_ring::Registered as explainer::Drawing>::PARTS),
         ..View::sized(880.0, 600.0)
     }
 }
@@ -79,7 +79,7 @@ fn shows_text(scene: &Scene, words: &str) -> bool {
 fn the_counts_under_a_ring_follow_a_drag() {
     let player = &mut *open("names=shop&servers=4&vnodes=1&keys=24");
     let phone = View {
-        parts: Parts::ALL.with_buttons(<crate::Registered as explainer::Drawing>::PARTS),
+        parts: Parts::ALL.with_buttons(<hash_ring::Registered as explainer::Drawing>::PARTS),
         ..View::sized(390.0, 360.0)
     };
     let scene = player.scene(&phone);
@@ -114,7 +114,7 @@ fn each_key_of_a_crowded_ring_lies_on_its_owners_arc() {
     for seed in 0..8 {
         let player = &mut *open(&format!("servers=7&vnodes=2&keys=36&seed={seed}"));
         let scene = player.scene(&view());
-        for key in (0..36).map(crate::subjects::key) {
+        for key in (0..36).map(hash_ring::subjects::key) {
             let (left, top, right, bottom) =
                 scene.hits().find(|(_, hit)| hit.subject == Some(key)).unwrap().0.bounds();
             let is_below =
@@ -162,7 +162,7 @@ fn large_dots_fly_inside_an_upright_picture() {
 
 #[test]
 fn the_first_run_breaks_no_check() {
-    let mut player = open(crate::ENTRY.meta.first);
+    let mut player = open(hash_ring::ENTRY.meta.first);
     player.seek(player.end());
     assert!(player.checks().iter().all(|check| check.verdict == Verdict::Holds));
 }

@@ -8,11 +8,11 @@ use parsers::paste::{Answer, Paste};
 use proptest::prelude::*;
 
 fn ring() -> Box<dyn Player> {
-    (crate::ENTRY.open)(&Link { slug: "hash-ring".into(), ..Link::default() }).0
+    (hash_ring::ENTRY.open)(&Link { slug: "hash-ring".into(), ..Link::default() }).0
 }
 
 pub fn import(key: &str) -> &'static Import {
-    crate::REGISTRATION
+    hash_ring::REGISTRATION
         .imports
         .iter()
         .find(|import| import.key == key)
@@ -67,13 +67,13 @@ fn holder(player: &mut dyn Player, key: &str) -> String {
 
 #[test]
 fn every_example_reads_without_complaint() {
-    for import in crate::REGISTRATION.imports {
+    for import in hash_ring::REGISTRATION.imports {
         let imported = read(import.key, import.example);
         if let Some(run) =
             imported.result.as_ref().ok().and_then(|imported| imported.run.as_deref())
         {
             assert!(imported.text.rejected().lines.is_empty());
-            assert_eq!((crate::ENTRY.open)(run).1, []);
+            assert_eq!((hash_ring::ENTRY.open)(run).1, []);
             continue;
         }
         assert!(
@@ -114,7 +114,7 @@ fn key_lists_with_windows_line_ends_and_raw_bytes() {
 fn a_short_key_list_is_stored_in_the_link() {
     let (player, link) = adopted(read("keys", "a,b\n50%\nx&y=z\n😀\n#/?"));
     let text = link::write(&link);
-    let (copy, complaints) = (crate::ENTRY.open)(&link::parse(&text).0);
+    let (copy, complaints) = (hash_ring::ENTRY.open)(&link::parse(&text).0);
     assert!(complaints.is_empty(), "{text}: {complaints:?}");
     assert_eq!(copy.digest(), player.digest(), "{text}");
 }
@@ -170,7 +170,7 @@ fn server_lists_with_weights() {
     let (player, link) = adopted(imported);
     assert_eq!(servers(&*player), ["a", "b", "c", "d", "odd*name"]);
     assert_eq!(parameter(&link, "own-servers").as_deref(), Some("a,b*200,c*50,d*10,odd%2Aname"));
-    let (copy, complaints) = (crate::ENTRY.open)(&link::parse(&link::write(&link)).0);
+    let (copy, complaints) = (hash_ring::ENTRY.open)(&link::parse(&link::write(&link)).0);
     assert!(complaints.is_empty(), "{complaints:?}");
     assert_eq!(copy.digest(), player.digest());
     let most: String = (0..1_002).map(|i| format!("s{i}\n")).collect();
@@ -269,7 +269,7 @@ fn nodetool_status_has_numbers_of_tokens() {
         player.subject_state(player.parse_subject("server-2").expect("a server")).as_deref(),
         Some("down")
     );
-    let (copy, complaints) = (crate::ENTRY.open)(&link::parse(&link::write(&link)).0);
+    let (copy, complaints) = (hash_ring::ENTRY.open)(&link::parse(&link::write(&link)).0);
     assert!(complaints.is_empty(), "{complaints:?}");
     assert_eq!(copy.digest(), player.digest());
 }
@@ -448,7 +448,7 @@ proptest! {
         bytes in damaged_output(),
         cuts in prop::collection::vec(any::<prop::sample::Index>(), 0..6),
     ) {
-        for import in crate::REGISTRATION.imports {
+        for import in hash_ring::REGISTRATION.imports {
             let whole = read(import.key, &bytes);
             let mut at: Vec<usize> = cuts.iter().map(|cut| cut.index(bytes.len() + 1)).collect();
             at.extend([0, bytes.len()]);
@@ -476,7 +476,7 @@ proptest! {
             // The link opens the same run, if the data fits into it.
             let text = link::write(&from_whole.link());
             if from_whole.data_missing_from_link().is_none() {
-                let (copy, complaints) = (crate::ENTRY.open)(&link::parse(&text).0);
+                let (copy, complaints) = (hash_ring::ENTRY.open)(&link::parse(&text).0);
                 prop_assert!(complaints.is_empty(), "{} {:?}", &text, complaints);
                 prop_assert_eq!(copy.digest(), from_whole.digest(), "{}", &text);
             }
@@ -496,14 +496,15 @@ fn colour_codes_are_stripped_far_into_a_long_input() {
         (0..20_000).map(|i| format!("{colour}key-{i}{end}\n")).collect::<String>()
     };
     let text = keys("", "") + &keys("\u{1b}[32m", "\u{1b}[0m");
-    let (said, _) = parsers::paste::import_report(&crate::REGISTRATION, "keys", text.as_bytes());
+    let (said, _) =
+        parsers::paste::import_report(&hash_ring::REGISTRATION, "keys", text.as_bytes());
     assert!(said.starts_with("Your keys. 20,000 keys"), "{said}");
     assert!(said.contains("20,000 lines repeated a key"), "{said}");
 }
 
 #[test]
 fn the_info_of_redis_fits_no_import() {
-    for import in crate::REGISTRATION.imports {
+    for import in hash_ring::REGISTRATION.imports {
         assert_eq!(
             (import.fit)(include_str!("pastes/keys/info-replication.txt")),
             explainer::Fit::No,

@@ -1,11 +1,12 @@
-//! The test suite that all topics share, and this topic's own tests. `src/lib.rs` includes this
-//! module.
+//! The test suite that all topics share, and this topic's own tests.
+#![cfg(test)]
 
 mod cassandra;
 mod cassandra_picture;
 mod diagnosis;
 mod hands;
 mod imports;
+mod keys;
 mod naming;
 mod nodetool;
 mod numbers;
@@ -20,6 +21,7 @@ mod what_ifs;
 mod whole_change;
 mod wrapped;
 
+use hash_ring::REGISTRATION;
 use testkit::facts::RunFacts;
 
 testkit::suite!(

@@ -8,7 +8,8 @@ use teaching::snapshots::Screen;
 
 #[test]
 fn pasted_names_stay_distinct_on_a_phone_and_a_newcomer_continues_them() {
-    let import = crate::REGISTRATION.imports.iter().find(|import| import.key == "servers").unwrap();
+    let import =
+        hash_ring::REGISTRATION.imports.iter().find(|import| import.key == "servers").unwrap();
     let paste = b"sessions-fra-01\nsessions-fra-02\nsessions-ams-01\nsessions-ams-02\n";
     let mut player = run("hash-ring");
     player.use_imported_data(parsers::paste::read(import, paste).result.ok().unwrap());
@@ -45,7 +46,7 @@ fn renaming_servers_changes_neither_scores_nor_tables() {
         let mut renamed = run(&format!("{link}&names.servers=a..c"));
 
         for event in renamed.events() {
-            assert!(!crate::shop::TREES.iter().any(|old_name| event.text.contains(old_name)));
+            assert!(!hash_ring::shop::TREES.iter().any(|old_name| event.text.contains(old_name)));
         }
         assert_eq!(outcome(&mut *original), outcome(&mut *renamed), "{placement}");
     }

@@ -4,7 +4,7 @@
 //! maps positions to server indices; `u32::MAX` and `u16::MAX` mean no server. Ring methods give
 //! each server *points* on a circle of positions.
 
-use crate::model::*;
+use hash_ring::model::*;
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::select;

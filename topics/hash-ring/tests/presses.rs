@@ -6,8 +6,8 @@
 use super::cassandra::stored;
 use super::numbers::texts;
 use super::ring::open;
-use crate::settings::Setting;
 use explainer::{Player, Verdict, View};
+use hash_ring::settings::Setting;
 use teaching::snapshots::Screen;
 
 /// A run with the servers Cedar, Willow and Linden. The next one to join is Hazel.

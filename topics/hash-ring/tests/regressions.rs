@@ -14,7 +14,7 @@ fn moving_keys_stay_in_the_picture() {
                1,10.0.0.2,10.0.0.3&own-tokens=-9223372036854775808/-3074457345618258603/\
                3074457345618258602&seed=15240454736931055229&do=2.12s:add;2.12s:leave(3);3.98s:\
                restart(1)";
-    let (mut player, complaints) = (crate::ENTRY.open)(&link::parse(url).0);
+    let (mut player, complaints) = (hash_ring::ENTRY.open)(&link::parse(url).0);
     assert_eq!(complaints, []);
     for moment in 0..60 {
         player.seek(4 * time::SECOND + moment * time::SECOND / 30);
@@ -26,7 +26,7 @@ fn moving_keys_stay_in_the_picture() {
 #[test]
 fn example_lookups_move_for_as_long_as_their_setting_says() {
     let (mut player, complaints) =
-        (crate::ENTRY.open)(&link::parse("#/hash-ring?names=shop&lookups=20").0);
+        (hash_ring::ENTRY.open)(&link::parse("#/hash-ring?names=shop&lookups=20").0);
     assert_eq!(complaints, []);
     let mut shapes_at = |milliseconds: u64| {
         player.seek(milliseconds * time::MS);
@@ -40,7 +40,7 @@ fn example_lookups_move_for_as_long_as_their_setting_says() {
 /// Found by reading the code: a run accepted more actions than its link can carry.
 #[test]
 fn a_run_has_no_more_actions_than_its_link() {
-    let entry = &crate::ENTRY;
+    let entry = &hash_ring::ENTRY;
     let (mut player, _) = (entry.open)(&Link { slug: "hash-ring".into(), ..Link::default() });
     for _ in 0..link::MAX_ACTIONS {
         player.act("hot(5)").expect("as often as a link carries it");
@@ -57,7 +57,7 @@ fn impossible_actions_make_no_run_longer() {
     // The length of the run, and the number of complaints about the link.
     let end = |query: &str| {
         let (link, _) = link::parse(&format!("#/hash-ring?servers=3&{query}"));
-        let (player, complaints) = (crate::ENTRY.open)(&link);
+        let (player, complaints) = (hash_ring::ENTRY.open)(&link);
         (player.end(), complaints.len())
     };
 
@@ -69,7 +69,7 @@ fn impossible_actions_make_no_run_longer() {
 #[test]
 fn with_one_replica_a_node_that_is_down_takes_its_share_of_the_keys_out_of_service() {
     let import =
-        crate::REGISTRATION.imports.iter().find(|import| import.kind == "cassandra").unwrap();
+        hash_ring::REGISTRATION.imports.iter().find(|import| import.kind == "cassandra").unwrap();
     let answer =
         parsers::paste::read(import, include_bytes!("pastes/cassandra/one-down-with-keyspace.txt"));
     let run = link::Link {

@@ -9,7 +9,7 @@ use parsers::paste::Paste;
 /// crashes after one second.
 pub fn open(query: &str) -> Box<dyn Player> {
     let (link, complaints) = link::parse(&format!("#/hash-ring?{query}"));
-    let (player, more) = (crate::ENTRY.open)(&link);
+    let (player, more) = (hash_ring::ENTRY.open)(&link);
     assert!(complaints.is_empty() && more.is_empty(), "{complaints:?} {more:?}");
     player
 }
@@ -97,7 +97,7 @@ fn links_carry_imported_clusters() {
     ] {
         let mut player = open("keys=500");
         let import =
-            crate::REGISTRATION.imports.iter().find(|import| import.key == key).expect("there");
+            hash_ring::REGISTRATION.imports.iter().find(|import| import.key == key).expect("there");
         let mut reader = Paste::of(import);
         reader.push(paste.as_bytes());
         assert!(player.use_imported_data(reader.finish().result.expect("understood")).is_empty());
@@ -109,12 +109,12 @@ fn links_carry_imported_clusters() {
     // Too many keys for a link.
     let many: String = (0..5_000).map(|i| format!("key:{i}\n")).collect();
     let mut player = open("");
-    let mut reader = Paste::of(&crate::REGISTRATION.imports[0]);
+    let mut reader = Paste::of(&hash_ring::REGISTRATION.imports[0]);
     reader.push(many.as_bytes());
     player.use_imported_data(reader.finish().result.expect("understood"));
     let text = link::write(&player.link());
     let (parsed, _) = link::parse(&text);
-    let (_, complaints) = (crate::ENTRY.open)(&parsed);
+    let (_, complaints) = (hash_ring::ENTRY.open)(&parsed);
     assert!(
         complaints.iter().any(|complaint| complaint.part == "Your data"),
         "{text} {complaints:?}"
@@ -256,7 +256,7 @@ fn every_layout_is_drawn_at_every_size() {
     for query in layouts.map(String::from).iter().chain(&single) {
         for then in ["", "&do=1s:add", "&do=1s:crash(1)"] {
             let (link, _) = link::parse(&format!("#/hash-ring?{query}{then}"));
-            let (mut player, _) = (crate::ENTRY.open)(&link);
+            let (mut player, _) = (hash_ring::ENTRY.open)(&link);
             for at in [0, 1_500_000, player.end()] {
                 player.seek(at);
                 assert_finite_at_every_size(&mut *player, &format!("{query}{then}"));

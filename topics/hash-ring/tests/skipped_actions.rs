@@ -8,7 +8,7 @@ use explainer::player::Change;
 use sim::SECOND;
 
 pub fn open(query: &str) -> Box<dyn Player> {
-    (crate::ENTRY.open)(&link::parse(&format!("#/hash-ring?{query}")).0).0
+    (hash_ring::ENTRY.open)(&link::parse(&format!("#/hash-ring?{query}")).0).0
 }
 
 pub fn set_servers(player: &mut dyn Player, count: i64) {

@@ -3,7 +3,7 @@
 //! case, and `runs::agrees` registers a passed comparison for the documentation.
 
 use super::runs;
-use crate::model::*;
+use hash_ring::model::*;
 use serde_json::Value;
 use sha2::{Digest, Sha256};
 use testkit::Json;

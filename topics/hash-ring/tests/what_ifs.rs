@@ -64,7 +64,7 @@ fn a_paste_replaces_the_settings_of_the_first_view() {
         ("nodetool", status, "data", "107"),
         ("nodetool", status, "allocation", "random"),
     ] {
-        let player = teaching::snapshots::first_view(&crate::ENTRY);
+        let player = teaching::snapshots::first_view(&hash_ring::ENTRY);
         let imported =
             read(kind, text).result.unwrap_or_default().with_real_defaults(&*player, &[]);
         assert!(imported.set.contains(&(key, expected.into())), "{key}: {:?}", imported.set);

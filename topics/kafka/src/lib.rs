@@ -6,31 +6,31 @@
 //! longer map of the code.
 
 mod actions;
-mod client;
+pub mod client;
 mod compared_runs;
 mod deploy;
-mod faults;
+pub mod faults;
 pub mod group;
 mod ids;
-mod import;
+pub mod import;
 mod listing;
 mod measured;
 mod message_subjects;
 pub mod model;
 mod names;
-mod observer;
+pub mod observer;
 mod pasted_group;
-mod picture;
-mod queries;
+pub mod picture;
+pub mod queries;
 mod readouts;
 mod real_names;
-mod settings;
-mod subjects;
-mod system;
+pub mod settings;
+pub mod subjects;
+pub mod system;
 mod tracing;
 mod traffic;
 mod types;
-mod wording;
+pub mod wording;
 mod world;
 mod zones;
 
@@ -191,10 +191,3 @@ impl Explainer for World {
     const DIAGRAM: Option<&'static dyn Diagram<Self>> = Some(&picture::timeline::Timeline);
     const STUDIES: Option<&'static dyn Studies<Self>> = Some(&import::WhatIfStudies);
 }
-
-#[cfg(test)]
-mod tests;
-
-#[cfg(test)]
-#[path = "../tests/main.rs"]
-mod suite;

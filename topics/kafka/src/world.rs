@@ -49,7 +49,7 @@ pub struct World {
     /// The time up to which the simulation has run.
     pub now: Micros,
     /// Identifies the run, in order to look up what a real cluster did in it.
-    pub(super) script: ScriptId,
+    pub script: ScriptId,
 }
 
 impl Hash for World {
@@ -207,7 +207,7 @@ impl World {
     }
 
     /// Delivers a message from outside the system, such as a fault, with its immediate effects.
-    pub(super) fn inject(&mut self, message: Message) {
+    pub fn inject(&mut self, message: Message) {
         self.system.net.deliver_now(message);
         self.finish_effects();
     }

@@ -4,9 +4,9 @@
 //! the run at 9 s. The consumers are called Ada, Ben, Cleo and Dev.
 
 use super::same_numbers::texts;
-use crate::picture::tests::open;
-use crate::settings::Setting;
+use crate::picture::open;
 use explainer::{Gutters, Parts, View};
+use kafka::settings::Setting;
 
 const GROUP: &str = "assignor=uniform&consumers=2&rate=5&process=200&copies=1&every=1000&\
                      session=12&net=250&even=on";

@@ -2,15 +2,15 @@
 //! on their pastes.
 
 use super::runs;
-use crate::client::Client;
-use crate::import::IMPORTS;
-use crate::settings::{Acks, AssignorChoice, Commit, OffsetReset, Setting};
-use crate::{ENTRY, REGISTRATION, Settings, World, faults};
 use explainer::faults::Instruction;
 use explainer::own_data::Fit;
 use explainer::settings::{Choice, Value as _};
 use explainer::{Actions, Player, SettingRules, SettingsSchema, Simulation};
 use failure_search::{Report, Search};
+use kafka::client::Client;
+use kafka::import::IMPORTS;
+use kafka::settings::{Acks, AssignorChoice, Commit, OffsetReset, Setting};
+use kafka::{ENTRY, REGISTRATION, Settings, World, faults};
 use testkit::pastes::errors;
 use testkit::{Json, Value, files};
 

@@ -4,12 +4,12 @@
 //! the new one before it stops the old. A pause is a period in which nobody reads a partition.
 
 use super::same_numbers::texts;
-use crate::picture::tests::world;
-use crate::picture::timeline::Timeline;
-use crate::queries::waits::Wait;
-use crate::settings::{Action, Setting};
-use crate::world::World;
+use crate::picture::world;
 use explainer::{Diagram, Drawing, Gutters, Parts, Readouts, SettingRules, Simulation, View};
+use kafka::World;
+use kafka::picture::timeline::Timeline;
+use kafka::queries::waits::Wait;
+use kafka::settings::{Action, Setting};
 use sim::{MS, SECOND};
 
 const ASSIGNORS: [&str; 3] = ["range", "cooperative-sticky", "uniform"];
@@ -238,7 +238,7 @@ fn a_restart_is_said_to_outlast_the_session_if_static_members_rebalance() {
 fn three_long_deploys_are_unfinished_until_the_run_ends() {
     let link =
         "#/kafka?partitions=12&consumers=12&rate=1&restart=60&net=1&beside=deploys&do=2s:deploy";
-    let (mut player, _) = (crate::ENTRY.open)(&link::parse(link).0);
+    let (mut player, _) = (kafka::ENTRY.open)(&link::parse(link).0);
     for (at, unfinished) in [(100 * SECOND, 3), (player.end(), 0)] {
         player.seek(at);
         let stage = texts(&player.scene(&View::sized(838.0, 460.0))).join(" ");

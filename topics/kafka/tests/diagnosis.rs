@@ -1,7 +1,7 @@
 //! Tests of pasted errors and configurations: which settings are taken from them, which findings
 //! they get, and that the run for an error really shows it.
 
-use crate::REGISTRATION;
+use kafka::REGISTRATION;
 use testkit::pastes::errors;
 
 #[test]

@@ -6,10 +6,10 @@
 //! partition.
 
 use super::runs;
-use crate::model::assign::{Details, assign_with};
-use crate::model::java::{Uuid, hash_map_order, string_hash};
-use crate::model::murmur2::{murmur2, partition_for_key, to_positive};
-use crate::model::{Assignor, Member, Topic, Tp, assign};
+use kafka::model::assign::{Details, assign_with};
+use kafka::model::java::{Uuid, hash_map_order, string_hash};
+use kafka::model::murmur2::{murmur2, partition_for_key, to_positive};
+use kafka::model::{Assignor, Member, Topic, Tp, assign};
 use serde_json::Value;
 use testkit::Json;
 

@@ -1,8 +1,8 @@
 //! Property tests of the group coordinator's two state machines: their invariants hold for any
 //! requests at any time. `Classic` is the classic protocol, and `Modern` that of KIP-848.
 
-use crate::group::*;
-use crate::model::{Assignor, Topic, Tp};
+use kafka::group::*;
+use kafka::model::{Assignor, Topic, Tp};
 use proptest::prelude::*;
 use sim::{MS, Micros, SECOND};
 use std::collections::{BTreeMap, BTreeSet};

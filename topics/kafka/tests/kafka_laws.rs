@@ -1,8 +1,8 @@
 //! Property tests of Kafka's assignors, which hold for any group. An assignment is a list of
 //! partitions (`Tp`) for each member.
 
-use crate::model::moves::{Certainty, Moves, min_partition_moves, moves};
-use crate::model::{Assignor, Member, Topic, Tp, assign};
+use kafka::model::moves::{Certainty, Moves, min_partition_moves, moves};
+use kafka::model::{Assignor, Member, Topic, Tp, assign};
 use proptest::collection::vec;
 use proptest::prelude::*;
 use std::ops::Range;

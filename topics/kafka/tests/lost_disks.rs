@@ -1,8 +1,8 @@
 //! What a lost disk costs, and what it does not.
 
-use crate::picture::tests::{open, world};
-use crate::settings::Action::{Fail, Repair, Replace, Wipe};
+use crate::picture::{open, world};
 use explainer::Verdict;
+use kafka::settings::Action::{Fail, Repair, Replace, Wipe};
 
 #[test]
 fn only_what_the_leader_acknowledged_alone_is_lost_with_its_disk() {

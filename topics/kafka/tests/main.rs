@@ -1,10 +1,14 @@
-//! The tests that every topic shares (`testkit::suite!`), and this topic's own. `src/lib.rs`
-//! includes this module.
+//! The tests that every topic shares (`testkit::suite!`), and this topic's own.
+#![cfg(test)]
 
 mod action_feedback;
+mod charts;
 mod clients;
+mod cluster;
+mod compared_runs;
 mod deploys;
 mod diagnosis;
+mod group;
 mod kafka_assign;
 mod kafka_group;
 mod kafka_import;
@@ -12,16 +16,22 @@ mod kafka_laws;
 mod kafka_trace;
 mod large_runs;
 mod lost_disks;
+mod model;
+mod names;
 mod offset_reset;
 mod operator;
 mod own_names;
+mod picture;
 mod real_cluster;
 mod recovery;
 mod regressions;
 mod remedies;
 mod same_numbers;
 mod traffic;
+mod transactions;
+mod whole_runs;
 
+use kafka::REGISTRATION;
 use testkit::facts::RunFacts;
 
 testkit::suite!(
@@ -32,7 +42,7 @@ testkit::suite!(
 
 #[test]
 fn the_search_finds_the_known_answers() {
-    testkit::failures::the_search_finds_the_known_answers(&crate::REGISTRATION);
+    testkit::failures::the_search_finds_the_known_answers(&REGISTRATION);
 }
 
 /// Whether a check has to hold in a random run with these settings and actions.

@@ -1,10 +1,10 @@
 //! Tests of `auto.offset.reset`, which decides where a group without a committed offset begins, in
 //! the first and in the second group. The last test is of Kafka's real defaults.
 
-use crate::picture::tests::world;
-use crate::settings::{Action, Settings};
-use crate::world::World;
+use crate::picture::world;
 use explainer::{SettingRules, SettingsSchema};
+use kafka::World;
+use kafka::settings::{Action, Settings};
 use sim::SECOND;
 
 /// Without replicas, a record is readable as soon as it is in the log.

@@ -2,12 +2,12 @@
 //! as long timeouts. Some runs are queries of links: `do=13s:crash(1)` crashes a consumer at 13 s.
 
 use super::same_numbers::texts;
-use crate::picture::tests::{open, world};
-use crate::queries::idle::IdleCause;
-use crate::settings::{Action, Setting};
-use crate::system::MAX_PARTITIONS;
-use crate::world::World;
+use crate::picture::{open, world};
 use explainer::{Actions, Drawing, Explainer, Player, Readouts, SettingRules, View};
+use kafka::World;
+use kafka::queries::idle::IdleCause;
+use kafka::settings::{Action, Setting};
+use kafka::system::MAX_PARTITIONS;
 
 fn at_end(query: &str) -> Box<dyn Player> {
     let mut player = open(query);

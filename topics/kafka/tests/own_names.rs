@@ -2,7 +2,7 @@
 //! tests that all topics share cover.
 
 use super::same_numbers::texts;
-use crate::picture::tests::open;
+use crate::picture::open;
 use explainer::View;
 
 /// The texts of the picture on a phone, each between bars.

@@ -1,10 +1,10 @@
 //! Whatever has failed, and whenever: once everything runs again, the group reads every partition
 //! to its end.
 
-use crate::observer::invariants::Invariant;
-use crate::picture::tests::world;
-use crate::settings::Action;
+use crate::picture::world;
 use explainer::{Actions, LinkAction, Simulation, Verdict};
+use kafka::observer::invariants::Invariant;
+use kafka::settings::Action;
 use sim::random::{Stream, stream};
 use sim::{MS, Micros, SECOND};
 

@@ -2,7 +2,7 @@
 //! that showed the bug. In its query, `do=20s:grow(orders,6);21s:join` lists timed actions, and
 //! `t=40` is the time in seconds at which the run is shown. The second consumer is called Ben.
 
-use crate::picture::tests::open;
+use crate::picture::open;
 use explainer::{Event, Player, Verdict};
 use sim::SECOND;
 

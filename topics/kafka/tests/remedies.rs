@@ -3,7 +3,7 @@
 //! client and remedy.
 
 use super::runs;
-use crate::{REGISTRATION, faults};
+use kafka::{REGISTRATION, faults};
 use testkit::{Json, Value};
 
 fn rows_of(remedy: &str) -> Vec<Value> {

@@ -1,14 +1,14 @@
 //! In random runs, the pictures and the readouts show the same pauses (periods in which nobody
 //! reads a partition) as the test measures by looking at the partitions every few milliseconds.
 
-use crate::picture::tests::world;
-use crate::picture::timeline::Timeline;
-use crate::settings::Action;
-use crate::world::World;
+use crate::picture::world;
 use draw::scene::{Scene, Shape};
 use explainer::{
     Actions, Diagram, Drawing, Gutters, Readout, Readouts, Simulation, Subjects, View,
 };
+use kafka::World;
+use kafka::picture::timeline::Timeline;
+use kafka::settings::Action;
 use sim::random::Stream;
 use sim::{MS, Micros, SECOND};
 

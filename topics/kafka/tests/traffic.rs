@@ -1,10 +1,10 @@
 //! A run says when its producers have stopped, and when they write more than the group can handle.
 
 use super::deploys::{QUICK_GROUP, stage_and_strip};
-use crate::picture::tests::world;
-use crate::settings::{Action, Setting};
-use crate::world::World;
+use crate::picture::world;
 use explainer::{Readouts, SettingRules};
+use kafka::World;
+use kafka::settings::{Action, Setting};
 use sim::SECOND;
 
 fn label(run: &World, key: &str) -> String {

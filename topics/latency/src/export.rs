@@ -13,7 +13,7 @@ const HEAD: [&str; 7] =
     ["Operation", "Conditions", "Source", "ns", "Time", "If 1 ns were 1 s", "Remark"];
 const SOURCES_TSV: &str = include_str!("../data/sources.tsv");
 /// The source of the rows that describe the reader's request.
-const OWN: &str = "your path";
+pub const OWN: &str = "your path";
 const WHOLE: &str = "The whole request";
 const MEDIAN: &str = "median";
 const P99: &str = "99th percentile";
@@ -114,38 +114,4 @@ fn request_rows(world: &World) -> Vec<Vec<String>> {
         rows.push(row([WHOLE, P99, OWN], Some(p99_ns), &p99, &total.left_out));
     }
     rows
-}
-
-#[cfg(test)]
-mod tests {
-    use crate::presets::Preset;
-    use explainer::settings::Choice;
-
-    #[test]
-    fn the_table_states_what_the_editor_states() {
-        let presets = Preset::all().map(|preset| format!("request={}", preset.word()));
-        let own = ["budget: 100 ms\ndb: 1234 ms\ncache: (20", "db: 10..90 ms\nbudget: 50 ms"];
-        for query in presets.chain(own.map(|text| format!("path={}", link::encode(text)))) {
-            let (player, complaints) =
-                (crate::ENTRY.open)(&link::parse(&format!("#/latency?{query}")).0);
-            assert_eq!(complaints, []);
-            let page = player.annotated_text();
-            let mut rows = player.table().unwrap().rows;
-            rows.retain(|row| row[2] == super::OWN);
-
-            for note in page.notes {
-                let stated = [note.result, note.range, note.error.unwrap_or_default().why];
-                assert!(
-                    rows.iter().any(|row| stated.iter().all(|text| row.concat().contains(text))),
-                    "{query}: {stated:?}"
-                );
-            }
-
-            // The last two rows are the total. Column 4 is “Time”, and column 6 is “Remark”.
-            let total = page.total.unwrap();
-            let [.., median, p99] = &rows[..] else { panic!("{query}") };
-            assert_eq!((&median[4], &median[6]), (&total.value, &total.left_out), "{query}");
-            assert!(p99[4] == total.value || total.detail.ends_with(&p99[4]), "{query}");
-        }
-    }
 }

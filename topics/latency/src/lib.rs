@@ -6,28 +6,26 @@ mod budget;
 mod calls;
 mod captions;
 mod edit;
-mod export;
-mod guess;
-mod import;
+pub mod export;
+pub mod guess;
+pub mod import;
 mod legs;
 mod listing;
 pub mod model;
 mod names;
-mod picture;
-mod presets;
-mod probes;
+pub mod picture;
+pub mod presets;
+pub mod probes;
 mod readouts;
-mod request_times;
+pub mod request_times;
 mod sampling;
-mod settings;
-mod sheet;
+pub mod settings;
+pub mod sheet;
 mod sliders;
 mod study;
-mod subjects;
-mod suggestions;
-#[cfg(test)]
-mod tests;
-mod trips;
+pub mod subjects;
+pub mod suggestions;
+pub mod trips;
 mod world;
 
 pub use settings::Settings;
@@ -152,7 +150,3 @@ impl Explainer for World {
     const CALCULATOR: Option<&'static dyn Calculator<Self>> = Some(&sheet::PathEditor);
     const STUDIES: Option<&'static dyn Studies<Self>> = Some(&study::RequestStudies);
 }
-
-#[cfg(test)]
-#[path = "../tests/main.rs"]
-mod suite;

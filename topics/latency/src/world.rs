@@ -385,7 +385,7 @@ impl World {
     }
 
     /// The request that is drawn dashed on the same scale, and its label.
-    pub(crate) fn baseline(&self) -> Option<(&Setup, &str)> {
+    pub fn baseline(&self) -> Option<(&Setup, &str)> {
         let adjusted = self.baseline.as_ref().map(|(setup, label)| (&**setup, &**label));
         let label = if self.is_adjusted { "without the last edit" } else { "before" };
         let previous = self.previous.as_deref().map(|setup| (setup, label));

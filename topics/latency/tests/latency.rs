@@ -1,8 +1,8 @@
 //! Compares the latency numbers with the lists and measurements that they come from.
 
 use super::runs;
-use crate::model::show::humanised;
-use crate::model::table::{NUMBERS, PUBLICATIONS, by_length, named};
+use latency::model::show::humanised;
+use latency::model::table::{NUMBERS, PUBLICATIONS, by_length, named};
 use serde_json::Value;
 use testkit::Json;
 

@@ -20,7 +20,7 @@ fn no_request_tells_an_answer_before_the_question() {
         shown.map(|readout| (readout.text, readout.unit))
     };
     let mut before: Option<Box<dyn Player>> = None;
-    for lesson_step in steps(&crate::REGISTRATION) {
+    for lesson_step in steps(&latency::REGISTRATION) {
         let ended = lesson_step.ended();
         if let Some(ask) = &lesson_step.step.ask
             && let Some(answer) = shown_value(&*ended, ask.readout)
@@ -44,7 +44,7 @@ fn no_request_tells_an_answer_before_the_question() {
 #[test]
 fn the_ruler_keeps_every_earlier_answer_and_hides_the_open_one() {
     let mut answers = Vec::new();
-    for lesson_step in steps(&crate::REGISTRATION) {
+    for lesson_step in steps(&latency::REGISTRATION) {
         let Some(ask) =
             lesson_step.step.ask.as_ref().filter(|_| lesson_step.step.parts.contains(&"ruler"))
         else {
@@ -76,16 +76,16 @@ fn the_ruler_keeps_every_earlier_answer_and_hides_the_open_one() {
         );
         assert_eq!(flagged(lesson_step.ended(), &answers), answers.len(), "{}", lesson_step.place);
     }
-    assert_eq!(answers.len(), crate::guess::ASKED.len());
+    assert_eq!(answers.len(), latency::guess::ASKED.len());
 }
 
 /// A cell is read when sampling has finished. A row's picture has the same digits from its first
 /// frame on, and wherever it repeats them.
 #[test]
 fn each_row_of_a_table_has_the_numbers_of_its_picture() {
-    let entry = &crate::ENTRY;
+    let entry = &latency::ENTRY;
     let mut compared_rows = 0;
-    for step in steps(&crate::REGISTRATION).map(|lesson_step| lesson_step.step) {
+    for step in steps(&latency::REGISTRATION).map(|lesson_step| lesson_step.step) {
         let Some(table) = step.alternatives() else { continue };
         for (servers, has_fault) in [("20", false), ("20", true), ("1", false), ("100", false)] {
             let mut attempt = step.attempt();

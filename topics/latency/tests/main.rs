@@ -1,11 +1,17 @@
-//! The tests that `testkit` runs for every topic, and this topic's own. `src/lib.rs` includes this
-//! module.
+//! The tests that `testkit` runs for every topic, and this topic's own.
+#![cfg(test)]
 
+mod export;
+mod guess;
 mod latency;
 mod lessons;
+mod model;
 mod own_names;
+mod scenery;
 mod today;
+mod topic;
 
+use ::latency::REGISTRATION;
 use testkit::facts::RunFacts;
 
 testkit::suite!(

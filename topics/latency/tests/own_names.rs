@@ -5,7 +5,7 @@ use draw::scene::Shape;
 use explainer::{Player, View};
 
 fn open(query: &str) -> Box<dyn Player> {
-    let (player, complaints) = (crate::ENTRY.open)(&link::parse(&format!("#/latency?{query}")).0);
+    let (player, complaints) = (latency::ENTRY.open)(&link::parse(&format!("#/latency?{query}")).0);
     assert!(complaints.is_empty(), "{complaints:?}");
     player
 }

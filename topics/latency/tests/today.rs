@@ -1,16 +1,16 @@
 //! Today's numbers: their data file, their names, and published measurements.
 
 use super::runs;
-use crate::export::source_url;
-use crate::model::numbers::{MEASUREMENTS, Measurement, NumberSet, TODAY_TSV};
-use crate::model::path::{Path, time_ns};
-use crate::model::table::NUMBERS;
-use crate::settings::{KnownNumbers, Settings};
-use crate::suggestions::{known_names, known_numbers};
-use crate::{World, import::Data};
 use NumberSet::{Classic, Today};
 use explainer::page::KnownName;
 use explainer::{Explainer, OwnData, SettingsSchema, Simulation, revision};
+use latency::export::source_url;
+use latency::model::numbers::{MEASUREMENTS, Measurement, NumberSet, TODAY_TSV};
+use latency::model::path::{Path, time_ns};
+use latency::model::table::NUMBERS;
+use latency::settings::{KnownNumbers, Settings};
+use latency::suggestions::{known_names, known_numbers};
+use latency::{World, import::Data};
 
 /// The median of a request. `None` if a line is not understood.
 fn ns(text: &str, numbers: NumberSet) -> Option<f64> {
@@ -173,7 +173,7 @@ fn every_offered_name_is_understood_with_its_value() {
     let mut wrong = Vec::new();
     for numbers in [Classic, Today] {
         let names = known_names(
-            &crate::model::script::read(&format!("{ABOVE}\nlater = 1 s"), numbers),
+            &latency::model::script::read(&format!("{ABOVE}\nlater = 1 s"), numbers),
             4,
             numbers,
         );

@@ -10,9 +10,9 @@ mod calendar;
 mod client;
 mod coordinator;
 mod failure_detector;
-mod faults;
+pub mod faults;
 mod holding;
-mod import;
+pub mod import;
 mod invariant;
 mod listing;
 pub mod model;
@@ -20,7 +20,7 @@ mod naming;
 mod network;
 mod observer;
 mod picture;
-mod promise;
+pub mod promise;
 mod protocol;
 mod quorums;
 mod readouts;
@@ -28,12 +28,10 @@ mod replica;
 #[cfg(not(target_arch = "wasm32"))]
 #[doc(hidden)]
 pub mod script;
-mod settings;
+pub mod settings;
 mod setup;
 mod study;
-mod subjects;
-#[cfg(test)]
-mod tests;
+pub mod subjects;
 mod tracing;
 mod types;
 mod world;
@@ -237,8 +235,3 @@ impl Explainer for World {
     const STROKES: Option<&'static dyn Strokes<Self>> = Some(&picture::gestures::Gestures);
     const STUDIES: Option<&'static dyn Studies<Self>> = Some(&study::StalenessStudies);
 }
-
-// The tests of `tests/` are compiled here, so that all share one test program.
-#[cfg(test)]
-#[path = "../tests/main.rs"]
-mod suite;

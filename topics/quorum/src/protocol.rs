@@ -82,7 +82,7 @@ pub struct WriteRecord {
 #[derive(Clone)]
 pub struct Protocol {
     pub setup: Rc<Setup>,
-    pub(crate) naming: Rc<Naming>,
+    pub naming: Rc<Naming>,
     pub nodes: Vec<Node>,
     pub clients: Vec<Client>,
     /// The operations in the order of their ids: all unfinished ones, all that the user started,
@@ -338,7 +338,7 @@ impl Protocol {
     }
 
     /// The data centre of a node, counted from 0.
-    pub(crate) fn dc(&self, node: NodeId) -> usize {
+    pub fn dc(&self, node: NodeId) -> usize {
         self.node(node).map_or(0, |node| usize::from(node.dc))
     }
 

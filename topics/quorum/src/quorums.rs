@@ -10,7 +10,7 @@ use crate::types::*;
 use explainer::words::count;
 
 impl Protocol {
-    pub(crate) fn level(&self, kind: OpKind) -> Level {
+    pub fn level(&self, kind: OpKind) -> Level {
         match kind {
             OpKind::Read => self.setup.read_level,
             OpKind::Write => self.setup.write_level,
@@ -45,7 +45,7 @@ impl Protocol {
     }
 
     /// How many nodes of a set are in each data centre.
-    pub(crate) fn count_per_dc(&self, set: NodeSet) -> PerDataCentre {
+    pub fn count_per_dc(&self, set: NodeSet) -> PerDataCentre {
         let mut counts = PerDataCentre::default();
         for node in members(set) {
             if let Some(count) = counts.get_mut(self.dc(node)) {
@@ -61,7 +61,7 @@ impl Protocol {
 
     /// The numbers of replicas from which a level computes its quorum. They can exceed
     /// `replicas_per_dc`: see `Settings::replication_factors`.
-    pub(crate) fn replication_factors(&self, level: Level, key: KeyId) -> PerDataCentre {
+    pub fn replication_factors(&self, level: Level, key: KeyId) -> PerDataCentre {
         self.setup.settings.replication_factors(level, self.replicas_per_dc(key))
     }
 

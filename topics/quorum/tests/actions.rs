@@ -4,10 +4,10 @@
 //! and client 2 is Ben. Nodes 1, 2, 3, … are called A, B, C, …, and the written values are $8, $9,
 //! …. `cut(123)` separates A, B and C from the rest.
 
-use crate::settings::Setting;
-use crate::tests::{open, words};
+use crate::picture::{open, words};
 use draw::scene::{Shape, Stroke, Token};
 use explainer::View;
+use quorum::settings::Setting;
 use sim::MS;
 
 /// The first view's cluster, with a read under way from 135 to 155 ms.
@@ -198,7 +198,7 @@ fn settings_show_the_values_in_effect() {
 
 #[test]
 fn no_lesson_warns_of_its_own_settings() {
-    for step in teaching::lessons_of(&crate::ENTRY).iter().flat_map(|lesson| lesson.steps) {
+    for step in teaching::lessons_of(&quorum::ENTRY).iter().flat_map(|lesson| lesson.steps) {
         assert_eq!(open(step.state).caveats(), [""; 0], "{}", step.state);
     }
 }

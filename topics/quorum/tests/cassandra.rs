@@ -4,10 +4,10 @@
 //! refuses a link whose settings Cassandra does not have.
 
 use super::runs;
-use crate::Settings;
-use crate::script::Script;
-use crate::settings::Setting;
 use explainer::{SettingRules, SettingsSchema, Verdict};
+use quorum::Settings;
+use quorum::script::Script;
+use quorum::settings::Setting;
 use serde_json::Value;
 use teaching::lesson::archive::step_named;
 use testkit::Json;
@@ -62,7 +62,7 @@ fn counterexamples_of_the_search_break_their_checks_as_on_cassandra() {
     assert!(!list.is_empty());
     for (check, link) in list.lines().map(|line| line.split_once(' ').expect("a check and a link"))
     {
-        let (player, _) = (crate::ENTRY.open)(&link::parse(link).0);
+        let (player, _) = (quorum::ENTRY.open)(&link::parse(link).0);
         let checks = player.checks();
         assert!(
             checks.iter().any(|found| found.key == check && found.verdict != Verdict::Holds),

@@ -7,10 +7,10 @@
 //! the time at which to stop. `answer(&world, 3)` is the result of the third operation.
 
 use super::quorum_cases::{answer, broken, disks, hints, op, run};
-use crate::World;
-use crate::settings::Action;
-use crate::tests::{open, words};
+use crate::picture::{open, words};
 use explainer::{Actions, Readouts, Simulation, Verdict, View};
+use quorum::World;
+use quorum::settings::Action;
 use sim::MS;
 
 /// C misses the delete on day 0, and is back at once. Then a month passes, and Ben reads.

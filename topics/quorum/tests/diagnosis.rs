@@ -1,7 +1,7 @@
 //! Tests the import of pasted errors and configurations of Cassandra. For each known error,
 //! `errors.tsv` names a simulation run that reproduces it.
 
-use crate::REGISTRATION;
+use quorum::REGISTRATION;
 use testkit::pastes::errors;
 
 #[test]

@@ -2,12 +2,12 @@
 //! lead to, which guarantees cannot be judged from them, and the *remedies* (changes that restore a
 //! guarantee) that are then suggested.
 
-use crate::REGISTRATION;
-use crate::faults::plan;
-use crate::settings::{Driver, Settings};
 use explainer::faults::{Plan, settings_of};
 use explainer::pasted::Pasted;
 use explainer::settings::Choice;
+use quorum::REGISTRATION;
+use quorum::faults::plan;
+use quorum::settings::{Driver, Settings};
 use testkit::Json;
 use testkit::pastes::errors::run_of;
 

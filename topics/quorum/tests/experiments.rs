@@ -3,7 +3,7 @@
 //! A run is given as the query of its link. `1ms:write(1,x)` makes client 1 (Ann) write key x,
 //! nodes 1, 2, 3, … are called A, B, C, …, and `t=1` opens the run at one second.
 
-use crate::tests::open;
+use crate::picture::open;
 use draw::scene::Shape;
 use explainer::{Explainer, Player, View};
 
@@ -11,7 +11,7 @@ use explainer::{Explainer, Player, View};
 fn first_view_with(changes: &str) -> Box<dyn Player> {
     let key = |part: &str| part.split('=').next().unwrap().to_string();
     let changes = format!("{changes}&t=1");
-    let kept = crate::World::META
+    let kept = quorum::World::META
         .first
         .split('&')
         .filter(|part| changes.split('&').all(|change| key(change) != key(part)));

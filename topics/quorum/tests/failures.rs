@@ -2,5 +2,5 @@
 
 #[test]
 fn the_search_finds_the_known_answers() {
-    testkit::failures::the_search_finds_the_known_answers(&crate::REGISTRATION);
+    testkit::failures::the_search_finds_the_known_answers(&quorum::REGISTRATION);
 }

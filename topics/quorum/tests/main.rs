@@ -1,5 +1,5 @@
-//! The test suite that all topics share, and this topic's own tests. `src/lib.rs` includes this
-//! module.
+//! The test suite that all topics share, and this topic's own tests.
+#![cfg(test)]
 
 mod actions;
 mod cassandra;
@@ -10,15 +10,18 @@ mod experiments;
 mod failures;
 mod generated_log;
 mod histories;
+mod model;
 mod naming;
 mod own;
 mod pbs;
+mod picture;
 mod promises;
 mod quorum;
 mod quorum_cases;
 mod regressions;
 mod siblings;
 
+use ::quorum::REGISTRATION;
 use testkit::facts::RunFacts;
 
 testkit::suite!(
@@ -87,5 +90,5 @@ fn waits(facts: &RunFacts, level: &str, count: &str) -> Option<i64> {
 
 #[test]
 fn all_offered_lines_have_been_tried() {
-    testkit::remedies::all_offered_lines_have_been_tried(&crate::REGISTRATION);
+    testkit::remedies::all_offered_lines_have_been_tried(&REGISTRATION);
 }

@@ -21,11 +21,11 @@ fn open(query: &str) -> Box<dyn Player> {
 }
 
 fn open_with_complaints(query: &str) -> (Box<dyn Player>, Vec<link::Complaint>) {
-    (crate::ENTRY.open)(&link::parse(&format!("#/quorum?{query}")).0)
+    (quorum::ENTRY.open)(&link::parse(&format!("#/quorum?{query}")).0)
 }
 
 fn import(key: &str) -> &'static Import {
-    crate::REGISTRATION
+    quorum::REGISTRATION
         .imports
         .iter()
         .find(|import| import.key == key)
@@ -123,7 +123,7 @@ fn delay_lists_with_comments_units_and_bad_lines() {
 
 #[test]
 fn pasted_delays_play_with_the_two_of_three_replicas_that_the_findings_assume() {
-    let mut player = teaching::snapshots::first_view(&crate::ENTRY);
+    let mut player = teaching::snapshots::first_view(&quorum::ENTRY);
     let imported = read("delays", "300").result.unwrap().with_real_defaults(&*player, &[]);
     assert_eq!(player.use_imported_data(imported), []);
     player.seek(player.end());
@@ -361,7 +361,7 @@ fn a_search_that_takes_too_long_stays_undecided() {
 
 #[test]
 fn every_example_reads_without_complaint() {
-    for import in crate::REGISTRATION.imports {
+    for import in quorum::REGISTRATION.imports {
         let imported = read(import.key, import.example);
         assert!(
             imported.text.rejected().lines.is_empty(),
@@ -549,7 +549,7 @@ proptest! {
         at.sort_unstable();
         let pieces: Vec<&[u8]> = at.windows(2).map(|pair| &bytes[pair[0]..pair[1]]).collect();
         let count = bytes.iter().filter(|byte| matches!(**byte, b'\n' | b'\r')).count() as u32 + 1;
-        for import in crate::REGISTRATION.imports {
+        for import in quorum::REGISTRATION.imports {
             let mut whole = read(import.key, &bytes);
             let pieced = read_in(import.key, &pieces);
             prop_assert_eq!(&pieced.words(), &whole.words());

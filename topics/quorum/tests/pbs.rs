@@ -7,7 +7,7 @@
 //! are fresh. `runs::agrees` registers a passed comparison for the documentation.
 
 use super::runs;
-use crate::model::pbs::{Config, Fitted, Legs, Trials, stale};
+use quorum::model::pbs::{Config, Fitted, Legs, Trials, stale};
 use serde_json::Value;
 use sim::Delay;
 use sim::random::stream;

@@ -5,9 +5,9 @@
 //! which to stop. `op(&world, 1)` is the first operation. A `NodeSet` is a bit mask of nodes.
 
 use super::quorum_cases::{op, outcome, run};
-use crate::tests::{open, words};
-use crate::{NodeSet, OpKind, Outcome, World, members};
+use crate::picture::{open, words};
 use explainer::{Drawing, Parts, Readouts, Subjects, View};
+use quorum::{NodeSet, OpKind, Outcome, World, members};
 use sim::MS;
 use sim::random::stream;
 
@@ -62,7 +62,7 @@ fn three_replicas_in_each_centre_wait_and_refuse_as_in_cassandra() {
 /// centre.
 fn sufficient_sets(world: &World, kind: OpKind, dc: usize) -> Vec<NodeSet> {
     let all = (1 << world.nodes.len()) - 1;
-    let usable = if world.has_stand_ins() { all } else { crate::set_of(world.replicas(0)) };
+    let usable = if world.has_stand_ins() { all } else { quorum::set_of(world.replicas(0)) };
     let is_enough = |set: &NodeSet| {
         world.always_succeeds(kind)
             || world.level(kind).satisfied(

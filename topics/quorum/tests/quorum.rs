@@ -4,13 +4,6 @@
 //! N is the number of replicas, and a write or a read waits for W or R of them. Settings are given
 //! by their keys in a link.
 
-use crate::import::Data;
-use crate::model::pbs::{Config, Trials};
-use crate::promise::Promise;
-use crate::settings::{
-    Action, ConflictResolution, MessageDelays, ReadLevel, ReadRepair, Setting, WriteLevel,
-};
-use crate::{OpKind, Outcome, Settings, World};
 use explainer::{
     Actions, Check, Drawing, Kind, Millis, Readouts, SettingRules, SettingsSchema, Simulation,
     Subjects, Verdict,
@@ -19,6 +12,13 @@ use histories::history::{self, History};
 use histories::linear;
 use histories::session::Guarantee;
 use proptest::prelude::*;
+use quorum::import::Data;
+use quorum::model::pbs::{Config, Trials};
+use quorum::promise::Promise;
+use quorum::settings::{
+    Action, ConflictResolution, MessageDelays, ReadLevel, ReadRepair, Setting, WriteLevel,
+};
+use quorum::{OpKind, Outcome, Settings, World};
 use sim::{MS, SECOND, digest};
 use std::rc::Rc;
 
@@ -561,7 +561,7 @@ fn how_long_a_minute_of_load_takes() {
 fn settings_that_limit_each_other_say_so() {
     let open = |query: &str| {
         let (link, _) = link::parse(&format!("#/quorum?{query}"));
-        (crate::ENTRY.open)(&link)
+        (quorum::ENTRY.open)(&link)
     };
     let (_, complaints) = open("n=99");
     let why = &complaints.first().expect("99 is too many").why;

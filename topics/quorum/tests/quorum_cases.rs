@@ -6,12 +6,12 @@
 //! the second $9, and so on. `suspect` is the time in ms after which a silent node is considered
 //! dead.
 
-use crate::import::Data;
-use crate::promise::Promise;
-use crate::settings::Action;
-use crate::{MessageKind, Op, Outcome, Phase, Settings, World};
 use explainer::{Actions, Readouts, SettingsSchema, Simulation, Verdict};
 use link::call;
+use quorum::import::Data;
+use quorum::promise::Promise;
+use quorum::settings::Action;
+use quorum::{MessageKind, Op, Outcome, Phase, Settings, World};
 use sim::MS;
 
 /// Runs `actions` at their times in ms, then continues to `until` ms. `query` has the settings in

@@ -7,7 +7,7 @@ use sim::time;
 #[test]
 fn replicas_that_compare_all_the_time_do_not_hold_the_run_open() {
     let busy = "#/quorum?delay=ymmr&entropy=1&do=0.02s:write(1,x);0.03s:slow(1,100)";
-    let (player, complaints) = (crate::ENTRY.open)(&link::parse(busy).0);
+    let (player, complaints) = (quorum::ENTRY.open)(&link::parse(busy).0);
     assert_eq!(complaints, []);
     assert!(player.end() < 10 * time::SECOND, "{} s", player.end() / time::SECOND);
 }
@@ -20,7 +20,7 @@ fn a_client_called_operation_is_not_taken_for_one() {
         "#/quorum?skew=200&{names}=operation%209&do=10ms:write(2,x);100ms:write(1,x);200ms:read(1,\
          x)&t=0.4"
     );
-    let (player, complaints) = (crate::ENTRY.open)(&link::parse(&address).0);
+    let (player, complaints) = (quorum::ENTRY.open)(&link::parse(&address).0);
     assert_eq!(complaints, []);
     let check = player.checks().into_iter().find(|check| check.key == "linearizable").unwrap();
     let explainer::Verdict::Broken(_, why) = check.verdict else {
@@ -40,9 +40,9 @@ fn a_client_called_operation_is_not_taken_for_one() {
 fn labels_of_step(lesson: &str, number: usize) -> Vec<String> {
     use draw::scene::Shape;
     use teaching::{handout, snapshots};
-    let step = teaching::lesson::archive::step_named(&crate::ENTRY, lesson, number).expect(lesson);
+    let step = teaching::lesson::archive::step_named(&quorum::ENTRY, lesson, number).expect(lesson);
     let scene = snapshots::of_step(
-        &mut *handout::explained(&crate::ENTRY, step),
+        &mut *handout::explained(&quorum::ENTRY, step),
         step,
         snapshots::Screen::ARTICLE,
     );

@@ -6,7 +6,7 @@
 //! the price $(n + 7).
 
 use super::quorum_cases::{answer, broken, run};
-use crate::{Op, OpKind, Outcome};
+use quorum::{Op, OpKind, Outcome};
 use sim::random::stream;
 use std::collections::BTreeSet;
 

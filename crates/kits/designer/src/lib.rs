@@ -3,7 +3,3 @@
 
 pub mod model;
 pub mod workbench;
-
-#[cfg(test)]
-#[path = "../tests/main.rs"]
-mod tests;

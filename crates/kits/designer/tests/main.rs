@@ -1,4 +1,5 @@
-//! The tests of the text and the engine. `src/lib.rs` includes this module.
+//! The tests of the text and the engine.
+#![cfg(test)]
 
 mod analyses;
 mod behaviour;
@@ -11,7 +12,8 @@ mod sampling;
 mod support;
 mod text;
 mod theory;
+mod units;
 
-use crate::model::*;
+use designer::model::*;
 use sim::SECOND;
 use support::*;

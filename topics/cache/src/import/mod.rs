@@ -15,7 +15,7 @@ mod requests;
 mod rules;
 mod tabular;
 mod trace;
-mod wrapped;
+pub mod wrapped;
 
 pub use answer::Answer;
 pub use read::TraceReader;

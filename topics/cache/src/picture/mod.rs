@@ -16,22 +16,20 @@ mod filter;
 mod foot;
 pub mod gestures;
 mod lanes;
-mod layout;
+pub mod layout;
 mod lifetime;
 mod note;
 mod pieces;
 mod road;
 mod sentences;
 mod servers;
-mod shelf;
+pub mod shelf;
 mod short_run;
 mod steady_state;
 pub mod strategies;
-#[cfg(test)]
-pub(super) mod tests;
 mod tiles;
 pub mod timeline;
-mod ways;
+pub mod ways;
 
 use crate::model::Bloom;
 use crate::steady_state::SteadyState;
@@ -167,7 +165,7 @@ fn shop_scene(world: &World, at: Micros, view: &View) -> Scene {
 }
 
 /// What all parts of one frame share.
-struct Picture<'a> {
+pub struct Picture<'a> {
     world: &'a World,
     at: Micros,
     view: &'a View,
@@ -192,13 +190,13 @@ struct Trip<'a> {
 
 /// Where a key is drawn on a shelf.
 #[derive(Clone, Copy)]
-struct Shelved {
-    key: KeyId,
-    cell: Area,
+pub struct Shelved {
+    pub key: KeyId,
+    pub cell: Area,
 }
 
 impl<'a> Picture<'a> {
-    fn new(sketch: &Sketch, world: &'a World, at: Micros, view: &'a View) -> Picture<'a> {
+    pub fn new(sketch: &Sketch, world: &'a World, at: Micros, view: &'a View) -> Picture<'a> {
         let recent: Vec<_> = world.requests.iter().rev().take(RECENT_REQUESTS).collect();
         let own = world.shown_requests();
         let hides_workload = !own.is_empty() && world.settings().workload_length() > 0;

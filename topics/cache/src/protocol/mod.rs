@@ -102,7 +102,7 @@ pub struct Protocol {
     pub capacity: u64,
     /// Write-back: acknowledged writes that were on their way to the database when their cache
     /// crashed.
-    pub(crate) orphans: Vec<Orphan>,
+    pub orphans: Vec<Orphan>,
     /// Whether the user has told the network to lose the next delete.
     pub(crate) loses_next_delete: bool,
     pub(crate) queue: Queue<Due>,
@@ -286,7 +286,7 @@ impl Protocol {
 /// Getters. The protocol changes only nodes, requests, clients and rows that exist, so the mutable
 /// getters assert that, and their callers may simply return on `None`.
 impl Protocol {
-    pub(crate) fn settings(&self) -> &Settings {
+    pub fn settings(&self) -> &Settings {
         &self.setup.settings
     }
 

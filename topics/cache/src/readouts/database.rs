@@ -73,7 +73,7 @@ impl World {
         Some(Readout { label, ..percentage("false-positives", share) })
     }
 
-    pub(crate) fn failed_requests(&self) -> u64 {
+    pub fn failed_requests(&self) -> u64 {
         self.stats().failed_reads + self.stats().failed_writes
     }
 

@@ -28,14 +28,14 @@ const YEAR_SECONDS: f64 = 365.0 * 86_400.0;
 
 /// A single part, or a group of `parts` in series or in parallel.
 #[derive(Default, PartialEq)]
-struct Block {
-    name: String,
-    line: Option<usize>,
+pub struct Block {
+    pub name: String,
+    pub line: Option<usize>,
     /// The share of the time that it is down, unless the share is hidden or unknown.
-    downtime: Option<f64>,
+    pub downtime: Option<f64>,
     /// How many of its parts must be up, if they are parallel.
-    needed: Option<usize>,
-    parts: Vec<Block>,
+    pub needed: Option<usize>,
+    pub parts: Vec<Block>,
 }
 
 /// The room that a block needs, where a single part takes one cell.
@@ -193,7 +193,7 @@ impl Block {
     }
 
     /// The parts' outages, above the outages of the whole that they cause.
-    fn downtime_bars(&self, earlier: Option<&Block>) -> Vec<Bar> {
+    pub fn downtime_bars(&self, earlier: Option<&Block>) -> Vec<Bar> {
         let ends = self.outage_ends().unwrap_or_default();
         let downtimes =
             self.parts.iter().chain([self]).chain(earlier).filter_map(|block| block.downtime);
@@ -358,25 +358,5 @@ fn draw_series(sketch: &mut Sketch, area: Area, parts: &[Block], names: &[String
     let tracks = parts.iter().map(|part| Track::share(part.size().columns as f32)).collect();
     for (part, column) in parts.iter().zip(area.columns_of(0.0, tracks)) {
         part.draw(sketch, column, names);
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_whole_is_down_under_any_outage_in_series_and_under_the_overlap_in_parallel() {
-        let spans_in_thirds = |needed, downtime| {
-            let parts =
-                [0.5; 2].map(|down| Block { downtime: Some(down), ..Block::default() }).into();
-            let bars = Block { needed, downtime: Some(downtime), parts, ..Block::default() }
-                .downtime_bars(None);
-            bars.iter()
-                .map(|bar| [bar.span.start, bar.span.end].map(|share| (3.0 * share).round() as u8))
-                .collect::<Vec<_>>()
-        };
-        assert_eq!(spans_in_thirds(None, 0.75), [[0, 2], [1, 3], [0, 3]]);
-        assert_eq!(spans_in_thirds(Some(1), 0.25), [[0, 2], [1, 3], [1, 2]]);
     }
 }

@@ -16,7 +16,7 @@ use sketch::{Area, Em, Path, Place, Point, Size, Sketch, Style, Text, Track, WIR
 
 /// How long a day takes to play. A run begins at the peak.
 pub const DAY: Micros = 12 * SECOND;
-const SAMPLES: usize = 96;
+pub const SAMPLES: usize = 96;
 const PEAK_HOUR: f64 = 20.0;
 const PEAK_SHARE_OF_DAY: f32 = PEAK_HOUR as f32 / 24.0;
 const KNOB_RADIUS: Em = Em(0.45);
@@ -71,7 +71,7 @@ fn share_of_day(at: Micros) -> f32 {
 
 /// A typical day whose peak is `factor` times its average, as shares of the peak. It has a quiet
 /// night, a bump at noon and a peak in the evening.
-fn loads(factor: f64) -> Vec<f32> {
+pub fn loads(factor: f64) -> Vec<f32> {
     let typical = |hour: f64| {
         let bump = |middle: f64, hours: f64| {
             let apart = (hour - middle).abs().min(24.0 - (hour - middle).abs()) / hours;
@@ -300,22 +300,5 @@ impl Strokes<World> for PeakDrag {
         world.plan.is_none()
             && world.is_example
             && world.eval.panels().iter().any(|panel| panel.day().is_some_and(has_knob))
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_drawn_day_has_the_average_and_the_peak_of_the_sheet() {
-        for factor in [1.0, 1.3, 2.0, 5.0, 20.0] {
-            let loads = loads(factor.into());
-            assert!(
-                (loads.iter().sum::<f32>() / SAMPLES as f32 * factor - 1.0).abs() < 0.01,
-                "{factor}"
-            );
-            assert_eq!(loads.iter().copied().fold(0.0, f32::max), 1.0);
-        }
     }
 }

@@ -8,7 +8,7 @@
 
 mod bars;
 mod bill;
-mod blocks;
+pub mod blocks;
 pub mod day;
 pub mod diagram;
 pub mod disks;

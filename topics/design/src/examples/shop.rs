@@ -145,6 +145,3 @@ pub fn text(settings: &Settings) -> Option<String> {
         edit::set(&text, part, option, value).unwrap_or(text)
     }))
 }
-
-#[cfg(test)]
-mod tests;

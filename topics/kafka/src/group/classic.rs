@@ -20,8 +20,6 @@ mod join;
 mod leave;
 mod members;
 mod sync;
-#[cfg(test)]
-mod tests;
 
 use super::timers::{Expired, Timers};
 use super::types::*;

@@ -11,9 +11,9 @@
 //! The caller asks when the next timer is `due`, and calls `fire` at that time.
 
 pub mod classic;
-mod ids;
+pub mod ids;
 pub mod modern;
-mod timers;
+pub mod timers;
 pub mod types;
 
 pub use classic::Classic;

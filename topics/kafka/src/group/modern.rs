@@ -12,8 +12,6 @@ mod heartbeat;
 mod member;
 mod reconcile;
 mod target;
-#[cfg(test)]
-mod tests;
 
 use super::timers::{Expired, Timers};
 use super::types::*;

@@ -23,9 +23,9 @@ mod values;
 pub mod whatif;
 mod wrapped;
 
-pub use described::{Data, Described};
-#[cfg(test)]
-pub use described::{DescribedMember, DescribedPartition, DescribedTopic, GroupState};
+pub use described::{
+    Data, Described, DescribedMember, DescribedPartition, DescribedTopic, GroupState,
+};
 
 use crate::world::World;
 use ::link::shorten;

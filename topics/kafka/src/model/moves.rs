@@ -2,8 +2,6 @@
 //! move. A member's *load* is its number of partitions.
 
 mod search;
-#[cfg(test)]
-mod tests;
 
 use super::assign::{Member, PartitionNumbers, Topic, all_subscribe_alike};
 use super::lists::{get_or, list_at, push_at, set};

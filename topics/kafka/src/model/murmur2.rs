@@ -39,18 +39,3 @@ pub fn to_positive(hash: u32) -> u32 {
 pub fn partition_for_key(key: &[u8], partitions: u32) -> u32 {
     to_positive(murmur2(key)).checked_rem(partitions).unwrap_or(0)
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    /// The keys and hash values come from Kafka's own test `UtilsTest#testMurmur2`.
-    #[test]
-    fn hashes_equal_those_in_kafkas_own_test() {
-        assert_eq!(murmur2(b"21") as i32, -973_932_308);
-        assert_eq!(murmur2(b"foobar") as i32, -790_332_482);
-        assert_eq!(murmur2(b"abc") as i32, 479_470_107);
-        assert_eq!(partition_for_key(b"foobar", 12), 6);
-        assert_eq!(partition_for_key(b"foobar", 0), 0);
-    }
-}

@@ -3,7 +3,7 @@
 use super::java::Uuid;
 use super::{Assignor, Member, Topic, Tp, assign};
 
-const PARTITIONS: u32 = 10_000;
+pub const PARTITIONS: u32 = 10_000;
 const MEMBERS: u32 = 500;
 
 /// Which topics the members of a sample group subscribe to.
@@ -94,28 +94,4 @@ pub fn cases() -> Vec<(String, Assignor, u16, Subscriptions)> {
         }
     }
     cases
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::model::moves::{Certainty, min_partition_moves, moves};
-
-    #[test]
-    fn all_partitions_are_counted_and_sticky_assignors_move_the_minimum() {
-        for (name, assignor, topics, subscriptions) in cases() {
-            let (topics, members) = large(assignor, topics, subscriptions);
-            let assignment = assign(assignor, &topics, &members);
-            let counts = moves(&topics, &members, &assignment);
-
-            let total = counts.kept + counts.moved + counts.placed + counts.withheld;
-            assert_eq!(total, PARTITIONS, "{name}");
-
-            let is_sticky = matches!(assignor, Assignor::Sticky | Assignor::Uniform);
-            if subscriptions == Subscriptions::Equal && is_sticky {
-                let minimum = min_partition_moves(&topics, &members);
-                assert_eq!((counts.moved, Certainty::Balanced), minimum, "{name}");
-            }
-        }
-    }
 }

@@ -57,7 +57,7 @@ impl Picture<'_> {
     }
 
     /// The consumer that owned a partition before the latest rebalance.
-    pub(super) fn owner_before(&self, partition: PartitionView) -> Option<ConsumerId> {
+    pub fn owner_before(&self, partition: PartitionView) -> Option<ConsumerId> {
         let began =
             self.world.observer.rebalances.last().map_or(self.at, |rebalance| rebalance.began);
         let latest_first = partition.history.holds.iter().rev();
@@ -92,33 +92,5 @@ impl Picture<'_> {
             self.consumer_label(sketch, who.id, caption.w).ink(colour).then(status.optional()),
             Place::inside(caption),
         );
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use crate::picture::Picture;
-    use crate::picture::tests::world;
-    use crate::settings::Action;
-    use explainer::View;
-
-    #[test]
-    fn the_cards_that_change_hands_are_those_that_the_rebalance_counts() {
-        let view = View::sized(800.0, 500.0);
-        for assignor in ["range", "roundrobin", "sticky", "cooperative-sticky", "uniform"] {
-            for action in [Action::Join, Action::Leave(1)] {
-                let world =
-                    world(&[("assignor", assignor), ("consumers", "4")], &[(2.0, action)], 15.0);
-                let picture = Picture::new(&world, world.now, &view);
-                let moved = world.partitions().filter(|partition| {
-                    picture.owner_before(*partition) != partition.holder().owner()
-                });
-                assert_eq!(
-                    Some(moved.count() as u32),
-                    world.observer.rebalances.last().map(|rebalance| rebalance.moved),
-                    "{assignor}"
-                );
-            }
-        }
     }
 }

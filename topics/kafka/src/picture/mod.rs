@@ -35,9 +35,6 @@ mod single_records;
 pub mod timeline;
 pub mod what_if;
 
-#[cfg(test)]
-pub(super) mod tests;
-
 use crate::names::FIRST_GROUP;
 use crate::queries::PartitionView;
 use crate::settings::SideBySide;
@@ -185,7 +182,7 @@ impl Drawing for World {
 }
 
 /// One run at one moment.
-struct Picture<'a> {
+pub struct Picture<'a> {
     world: &'a World,
     at: Micros,
     view: &'a View,
@@ -200,7 +197,7 @@ struct Picture<'a> {
 }
 
 impl<'a> Picture<'a> {
-    fn new(world: &'a World, at: Micros, view: &'a View) -> Picture<'a> {
+    pub fn new(world: &'a World, at: Micros, view: &'a View) -> Picture<'a> {
         let ids = || world.cluster().partitions_by_topic();
         let close_up =
             if view.parts.has(Extra::CloseUp) { ids().take(CLOSE_UP_ROW + 1).last() } else { None };

@@ -8,13 +8,13 @@ mod print;
 mod random_groups;
 mod whatif;
 
-use crate::import::{
-    self, Data, Described, DescribedMember, DescribedPartition, GroupState, IMPORTS,
-};
-use crate::settings::Setting;
-use crate::{Holder, Phase, Settings};
 use draw::scene::{Shape, text_width};
 use explainer::{Imported, OwnData, Session, SettingSpec, SettingsSchema, Verdict, View};
+use kafka::import::{
+    self, Data, Described, DescribedMember, DescribedPartition, GroupState, IMPORTS,
+};
+use kafka::settings::Setting;
+use kafka::{Holder, Phase, Settings};
 use link::{Complaint, Link};
 use parsers::paste::Paste;
 use proptest::prelude::*;
@@ -34,7 +34,7 @@ struct Read {
 }
 
 fn spec_of(setting: Setting) -> &'static SettingSpec {
-    crate::Settings::SCHEMA.iter().find(|spec| spec.is(setting)).unwrap()
+    kafka::Settings::SCHEMA.iter().find(|spec| spec.is(setting)).unwrap()
 }
 
 /// Imports a paste that arrives in pieces, as a file does.

@@ -1,7 +1,7 @@
 //! Prints a consumer group as the tools of each version of Kafka do. The formats follow
 //! ConsumerGroupCommand and TopicCommand of these releases.
 
-use crate::import::{Described, DescribedMember, DescribedPartition};
+use kafka::import::{Described, DescribedMember, DescribedPartition};
 use std::fmt::Write;
 
 /// The versions of Kafka whose tools have different output.

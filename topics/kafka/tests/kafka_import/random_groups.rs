@@ -3,10 +3,10 @@
 
 use super::print::{self, Kafka};
 use super::{canonical, group_of, read, read_in};
-use crate::import::{
+use explainer::OwnData;
+use kafka::import::{
     Data, Described, DescribedMember, DescribedPartition, DescribedTopic, GroupState, IMPORTS,
 };
-use explainer::OwnData;
 use proptest::collection::vec;
 use proptest::option;
 use proptest::prelude::*;

@@ -2,14 +2,14 @@
 
 use super::random_groups::described;
 use super::*;
-use crate::import::answer::Answer;
-use crate::import::whatif::CASES;
-use crate::settings::{Action, AssignorChoice};
-use crate::types::{ConsumerId, PartitionId};
-use crate::world::World;
 use explainer::player::*;
 use explainer::settings::Choice;
 use explainer::{Actions, ImportAnalysis, OwnData, Readouts, Seconds, Simulation};
+use kafka::World;
+use kafka::import::answer::Answer;
+use kafka::import::whatif::CASES;
+use kafka::settings::{Action, AssignorChoice};
+use kafka::{ConsumerId, PartitionId};
 
 /// Finishes the computation of a “what if” answer. Returns the answer as text, and the finished
 /// computation.
@@ -96,9 +96,9 @@ fn the_answers_for_the_example_follow_from_its_timeouts_and_fit_any_width() {
 
 #[test]
 fn the_simulator_agrees_with_the_findings() {
-    use crate::suite::operator::value;
+    use crate::operator::value;
     let (_, inquiry) = answer(read(IMPORTS[0].example));
-    let mut player = teaching::snapshots::first_view(&crate::ENTRY);
+    let mut player = teaching::snapshots::first_view(&kafka::ENTRY);
     let imported = read(IMPORTS[0].example).found.with_real_defaults(&*player, &[]);
     assert!(player.use_imported_data(imported).is_empty());
 

@@ -2,8 +2,8 @@
 //! coordinator. The parent module describes the events. All times here are in ms.
 
 use super::{Names, millis, split_words};
-use crate::group::*;
-use crate::model::Tp;
+use kafka::group::*;
+use kafka::model::Tp;
 use serde_json::{Value, json};
 use sim::{MS, SECOND};
 use std::collections::BTreeMap;

@@ -9,9 +9,9 @@
 mod classic;
 mod modern;
 
-use crate::group::Partitions;
-use crate::model::{Topic, Tp};
 use classic::replay_classic;
+use kafka::group::Partitions;
+use kafka::model::{Topic, Tp};
 use modern::replay_modern;
 use serde_json::{Value, json};
 use sim::{MS, Micros};

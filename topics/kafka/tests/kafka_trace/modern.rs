@@ -2,8 +2,8 @@
 //! commits, against our coordinator. The parent module describes the events.
 
 use super::{Names, adds_partitions, millis, split_words};
-use crate::group::*;
-use crate::model::Assignor;
+use kafka::group::*;
+use kafka::model::Assignor;
 use serde_json::{Value, json};
 use sim::{MS, Micros, SECOND, random};
 use std::rc::Rc;

@@ -3,10 +3,10 @@
 mod proof;
 mod real_deploy;
 
-use crate::picture::tests::{open, world};
-use crate::settings::Action;
-use crate::world::World;
+use crate::picture::{open, world};
 use explainer::{Actions, Readouts, View};
+use kafka::World;
+use kafka::settings::Action;
 use sim::SECOND;
 
 /// 200,000 records a second, of which each of 12 consumers could handle 25,000.

@@ -5,10 +5,10 @@
 //! One of these runs must agree in every respect, except for `KNOWN_DIFFERENCES`.
 
 use super::assert_counts_add_up;
-use crate::suite::real_cluster::Inputs;
-use crate::types::Holder;
-use crate::{Data, Settings, World};
+use crate::real_cluster::Inputs;
 use explainer::{Actions, Simulation};
+use kafka::Holder;
+use kafka::{Data, Settings, World};
 use sim::SECOND;
 use sim::random::{Stream, stream};
 use testkit::tier;

@@ -1,9 +1,9 @@
 //! Replays the deploy that `recorder/record_deploy.py` has run on a real broker under load.
 
-use crate::picture::tests::open;
-use crate::suite::real_cluster::Inputs;
-use crate::{Data, REGISTRATION, World};
+use crate::picture::open;
+use crate::real_cluster::Inputs;
 use explainer::{Actions, Simulation};
+use kafka::{Data, REGISTRATION, World};
 use sim::MS;
 use testkit::comparison::Comparison;
 use testkit::{Json, Value, files};

@@ -1,7 +1,7 @@
 //! Counterexamples that the search has found, each run once on a real cluster.
 
 use super::{Outcome, Script, Tolerance, runs};
-use crate::picture::tests::open;
+use crate::picture::open;
 use explainer::Verdict;
 use testkit::Json;
 

@@ -8,11 +8,11 @@ mod outcome;
 mod sample;
 
 use super::runs;
-use crate::settings::Action;
-use crate::wording::length;
-use crate::{Data, ENTRY, REGISTRATION, Settings, World};
 use explainer::{Actions, Simulation};
 pub use inputs::Inputs;
+use kafka::settings::Action;
+use kafka::wording::length;
+use kafka::{Data, ENTRY, REGISTRATION, Settings, World};
 use outcome::{Outcome, Tolerance};
 use sim::{MS, Micros};
 use testkit::comparison::{Comparison, assert_all_agree};

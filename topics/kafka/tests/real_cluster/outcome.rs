@@ -1,8 +1,8 @@
 //! What is compared at the end of a script, and how closely.
 
 use super::inputs::Inputs;
-use crate::World;
-use crate::settings::{Action, AssignorChoice, ClientIds};
+use kafka::World;
+use kafka::settings::{Action, AssignorChoice, ClientIds};
 use serde::Deserialize;
 use sim::{MS, SECOND, quantile};
 use std::collections::BTreeSet;

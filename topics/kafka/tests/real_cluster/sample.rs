@@ -2,15 +2,15 @@
 //! ids, processing times, and the small delays that decide races.
 
 use super::Script;
-use crate::settings::Action;
-use crate::system::MAX_CONSUMERS;
-use crate::system::cluster::ClusterMessage;
-use crate::system::consumer::{ConsumerMessage, Step};
-use crate::system::network::Message;
-use crate::system::producer::ProducerMessage;
-use crate::system::random::RandomStreams;
-use crate::{Data, World};
 use explainer::{Actions, Simulation};
+use kafka::settings::Action;
+use kafka::system::MAX_CONSUMERS;
+use kafka::system::cluster::ClusterMessage;
+use kafka::system::consumer::{ConsumerMessage, Step};
+use kafka::system::network::Message;
+use kafka::system::producer::ProducerMessage;
+use kafka::system::random::RandomStreams;
+use kafka::{Data, World};
 use sim::random::{Stream, stream};
 use sim::{MS, Micros};
 use std::rc::Rc;

@@ -6,7 +6,7 @@ use sim::random::{Stream, stream};
 use std::hint::black_box;
 
 /// A cache line, in bytes, on nearly all machines (128 on some).
-const LINE: usize = 64;
+pub const LINE: usize = 64;
 
 /// Pointer chasing: each cache line holds the index of the next one, which defeats prefetching.
 pub struct Chase {
@@ -77,14 +77,14 @@ impl Default for Sweep {
 /// Takes one of two branches for each byte, depending on the byte's value. Each branch gets about
 /// half of the bytes. The bytes are in random order, which a processor cannot predict, or sorted.
 pub struct Branches {
-    bytes: Vec<u8>,
+    pub bytes: Vec<u8>,
     at: usize,
 }
 
 impl Branches {
     /// The buffer size. With one branch per byte, the pattern is too long for a branch predictor to
     /// learn.
-    const BYTES: usize = 1 << 16;
+    pub const BYTES: usize = 1 << 16;
 
     pub fn new(shuffled: bool) -> Branches {
         let mut random = stream(2, "branches");
@@ -170,7 +170,7 @@ const MAX_MATCH_LENGTH: usize = u8::MAX as usize - MATCH_TAG_OFFSET;
 
 /// A small compressor like Snappy and LZ4 (Lempel and Ziv 1977): repeated bytes become references.
 pub struct Compress {
-    bytes: Vec<u8>,
+    pub bytes: Vec<u8>,
     /// Maps the hash of a four-byte sequence to its latest offset plus one; 0 means not seen yet.
     seen: [u16; 1 << 10],
     pub out: Vec<u8>,
@@ -248,7 +248,7 @@ fn literal(out: &mut Vec<u8>, bytes: &[u8]) {
 /// Sorts a thousand numbers, different ones each time (quicksort, with insertion sort for short
 /// parts).
 pub struct Sort {
-    numbers: Vec<u32>,
+    pub numbers: Vec<u32>,
     next: u32,
 }
 
@@ -280,7 +280,7 @@ impl Default for Sort {
 }
 
 /// Quicksort with Hoare's partition scheme, and insertion sort for short slices.
-fn sort(mut numbers: &mut [u32]) {
+pub fn sort(mut numbers: &mut [u32]) {
     while numbers.len() > 16 {
         let mut i = 0;
         let mut j = numbers.len() - 1;
@@ -320,7 +320,7 @@ fn sort(mut numbers: &mut [u32]) {
 pub struct Json {
     text: String,
     /// The objects in the text, as (id, name, on).
-    values: Vec<(u32, String, bool)>,
+    pub values: Vec<(u32, String, bool)>,
 }
 
 impl Json {
@@ -362,7 +362,7 @@ impl Json {
 
     /// Parses the JSON subset that the benchmark needs: an array of objects with numbers, booleans
     /// and strings without escapes.
-    fn read(&mut self) {
+    pub fn read(&mut self) {
         self.values.clear();
         let bytes = self.text.as_bytes();
         let mut at = 0;
@@ -415,77 +415,5 @@ impl Json {
 impl Default for Json {
     fn default() -> Self {
         Json::new()
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_chase_goes_through_every_line_before_it_comes_back() {
-        for bytes in [4 << 10, 100 << 10] {
-            let mut chase = Chase::new(bytes);
-            let n = (bytes / LINE) as u32;
-            let steps = (1..=n).find(|_| chase.run(1) == 0);
-            assert_eq!(steps, Some(n), "a single cycle");
-        }
-        assert!(Chase::new(0).run(3) < 2);
-    }
-
-    #[test]
-    fn compressed_bytes_can_be_decompressed() {
-        let mut kernel = Compress::new(1_000);
-        kernel.run(3);
-        let mut restored: Vec<u8> = Vec::new();
-        let mut at = 0;
-        while at < kernel.out.len() {
-            let tag = usize::from(kernel.out[at]);
-            if tag < 128 {
-                restored.extend(&kernel.out[at + 1..at + 1 + tag]);
-                at += 1 + tag;
-            } else {
-                let distance =
-                    usize::from(u16::from_le_bytes([kernel.out[at + 1], kernel.out[at + 2]]));
-                for _ in 0..tag - 124 {
-                    restored.push(restored[restored.len() - distance]);
-                }
-                at += 3;
-            }
-        }
-        assert_eq!(restored, kernel.bytes);
-        assert!(kernel.out.len() < 800, "{} of 1,000", kernel.out.len());
-    }
-
-    #[test]
-    fn sorting_sorts_and_json_survives_a_round_trip() {
-        let mut kernel = Sort::new();
-        kernel.run(5);
-        assert!(kernel.numbers.is_sorted());
-        for n in 0..40u32 {
-            let mut few: Vec<u32> = (0..n).map(|i| i * 7 % 5).collect();
-            sort(&mut few);
-            assert!(few.is_sorted() && few.len() == n as usize);
-        }
-
-        let mut json = Json::new();
-        let before = json.values.clone();
-        let bytes = json.text().len();
-        assert!((950..1_050).contains(&bytes), "{bytes}");
-        json.read();
-        assert_eq!(json.values, before);
-        let value: serde_json::Value = serde_json::from_str(json.text()).expect("it is JSON");
-        assert_eq!(value.as_array().map(Vec::len), Some(24));
-    }
-
-    #[test]
-    fn branches_are_the_same_in_another_order() {
-        let mut sorted = Branches::new(false);
-        let mut shuffled = Branches::new(true);
-        assert!(sorted.bytes.is_sorted() && !shuffled.bytes.is_sorted());
-        let n = Branches::BYTES as u32;
-        assert_eq!(sorted.run(n), shuffled.run(n), "the same sums");
-        assert_ne!(Hashing::new(64).run(1), Hashing::new(64).run(2));
-        assert_ne!(Sweep::new().run(1), Sweep::new().run(2));
     }
 }

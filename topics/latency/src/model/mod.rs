@@ -28,12 +28,9 @@ pub mod numbers;
 pub mod path;
 pub mod percentiles;
 mod publications;
-pub(crate) mod read;
+pub mod read;
 pub mod reading;
 pub mod sample;
-pub(crate) mod script;
+pub mod script;
 pub mod show;
 pub mod table;
-
-#[cfg(test)]
-mod tests;

@@ -10,7 +10,7 @@ use super::table::{NUMBERS, Number, PUBLICATIONS};
 use sim::decimal;
 use std::sync::LazyLock;
 
-pub(crate) const TODAY_TSV: &str = include_str!("../../data/today.tsv");
+pub const TODAY_TSV: &str = include_str!("../../data/today.tsv");
 const KIB: f64 = 1024.0;
 
 /// A set of latency numbers. Where both sets have a number, this chooses its time. A number that
@@ -23,7 +23,7 @@ pub enum NumberSet {
 }
 
 /// A line of the data file. The README explains its columns.
-pub(crate) struct Measurement {
+pub struct Measurement {
     pub row: usize,
     pub name: &'static str,
     /// All spellings, with `;` between them.
@@ -42,7 +42,7 @@ pub(crate) struct Measurement {
     pub conditions: &'static str,
 }
 
-pub(crate) static MEASUREMENTS: LazyLock<Vec<Measurement>> = LazyLock::new(|| {
+pub static MEASUREMENTS: LazyLock<Vec<Measurement>> = LazyLock::new(|| {
     let mut all = Vec::new();
     for line in TODAY_TSV.lines() {
         if let Some(measurement) = Measurement::parse(line, NUMBERS.len() + all.len()) {

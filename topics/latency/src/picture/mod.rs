@@ -19,7 +19,7 @@ mod request;
 mod rows;
 mod ruler;
 mod scale;
-mod scenery;
+pub mod scenery;
 mod sources;
 mod stations;
 pub mod table;

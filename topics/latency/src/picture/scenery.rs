@@ -329,7 +329,7 @@ fn about_misses(share: f64, fallback: &Row) -> Text {
 
 /// The pieces of a round trip, in order. One over the Pacific leaves the map at one edge, and comes
 /// in at the other.
-fn paths_on_map(map: Area, start: Point, end: Point, badge: f32) -> Vec<Path> {
+pub fn paths_on_map(map: Area, start: Point, end: Point, badge: f32) -> Vec<Path> {
     let mut paths = Vec::new();
     // The way back passes the hops in reverse, so each new hop goes into the middle of the list.
     let mut hop = |from: Point, to: Point| {
@@ -444,20 +444,4 @@ fn draw_map(sketch: &mut Sketch, area: Area, frame: Frame) -> Note {
         );
     }
     note
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_trip_over_the_pacific_goes_by_the_edges_of_the_map() {
-        let map = Area::between(Point::new(0.0, 0.0), Point::new(360.0, 140.0));
-        let ends = |x: f32| {
-            let paths = paths_on_map(map, Point::new(50.0, 70.0), Point::new(x, 70.0), 0.0);
-            paths.iter().map(|path| path.point_at(1.0).x.round()).collect::<Vec<_>>()
-        };
-        assert_eq!(ends(180.0), [180.0, 50.0]);
-        assert_eq!(ends(320.0), [0.0, 320.0, 360.0, 50.0]);
-    }
 }

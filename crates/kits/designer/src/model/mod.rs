@@ -38,7 +38,7 @@ mod options;
 mod report;
 mod text;
 mod topology;
-mod units;
+pub mod units;
 mod versions;
 mod wiring;
 

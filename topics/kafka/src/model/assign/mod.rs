@@ -198,16 +198,3 @@ pub(super) fn all_subscribe_alike(members: &[Member]) -> bool {
     let Some((first, others)) = members.split_first() else { return true };
     others.iter().all(|member| have_same_subscriptions(first, member))
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn each_assignor_is_found_by_its_exact_name() {
-        for assignor in Assignor::ALL {
-            assert_eq!(Assignor::by_word(assignor.word()), Some(assignor));
-        }
-        assert_eq!(Assignor::by_word("Range"), None);
-    }
-}

@@ -10,9 +10,6 @@ mod key_order;
 mod poison;
 mod replicas;
 
-#[cfg(test)]
-mod tests;
-
 use super::consumers::Seat;
 use super::records::PROCESSED_ALPHA;
 use super::{Length, MAX_NAMES_SHARE, Picture};

@@ -11,7 +11,7 @@ use explainer::impossible;
 
 /// How a partition's log has changed by adopting the log of a new leader.
 #[derive(Debug, Default, PartialEq, Eq)]
-pub(super) struct LogChange {
+pub struct LogChange {
     /// The records that the new leader lacks.
     pub gone: Vec<Record>,
     /// The records that the new leader has in their place.
@@ -96,7 +96,7 @@ impl Partition {
     }
 
     /// Makes `leader` the partition's leader and adopts its log.
-    pub(super) fn make_leader(&mut self, leader: BrokerId) -> LogChange {
+    pub fn make_leader(&mut self, leader: BrokerId) -> LogChange {
         let Some(leader_replica) = self.replica(leader) else {
             impossible!("a leader has a replica");
             return LogChange::default();

@@ -8,7 +8,7 @@
 
 mod controller;
 mod disks;
-mod election;
+pub mod election;
 mod partition;
 mod replication;
 mod topics;
@@ -260,6 +260,3 @@ impl Cluster {
         self.coordinator.is_some_and(|id| self.broker(id).up)
     }
 }
-
-#[cfg(test)]
-mod tests;

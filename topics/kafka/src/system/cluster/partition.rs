@@ -70,7 +70,7 @@ pub struct Follower {
 impl Partition {
     /// Creates an empty partition, whose first record will get the offset `base`. The first replica
     /// of `isr` is the leader.
-    pub(super) fn empty(
+    pub fn empty(
         tp: Tp,
         replicas: Vec<BrokerId>,
         isr: Vec<BrokerId>,

@@ -24,8 +24,6 @@ mod product;
 mod rewrite;
 mod step;
 mod sum;
-#[cfg(test)]
-mod tests;
 mod token;
 mod value;
 pub mod vocabulary;

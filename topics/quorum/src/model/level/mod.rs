@@ -175,6 +175,3 @@ pub fn overlap(write: (Level, usize), read: (Level, usize), replicas: &[u8]) -> 
         written[centre] += 1;
     }
 }
-
-#[cfg(test)]
-mod tests;

@@ -14,7 +14,7 @@ pub const HASH_BYTES: u64 = 32;
 pub const MAX_DEPTH: u8 = 16;
 
 /// The index of the root.
-const ROOT: u32 = 1;
+pub const ROOT: u32 = 1;
 
 /// A complete binary tree of hashes. A leaf has the hash of all entries in its range, and every
 /// other node the hash of its two children.
@@ -184,6 +184,3 @@ impl Diff {
         (with_tree, without_tree)
     }
 }
-
-#[cfg(test)]
-mod tests;

@@ -329,6 +329,3 @@ pub fn not_monotonic(n: u32, r: u32, w: u32, writes: f64, reads: f64) -> f64 {
 fn stale_by(n: u32, r: u32, w: u32, k: f64) -> f64 {
     libm::pow(missed(n, r, w), k)
 }
-
-#[cfg(test)]
-mod tests;

@@ -90,6 +90,3 @@ pub fn context(versions: &[Version]) -> Vector {
     }
     context
 }
-
-#[cfg(test)]
-mod tests;
