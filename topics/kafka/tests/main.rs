@@ -22,6 +22,7 @@ mod offset_reset;
 mod operator;
 mod own_names;
 mod picture;
+mod ranges;
 mod real_cluster;
 mod recovery;
 mod regressions;

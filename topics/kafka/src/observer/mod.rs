@@ -12,7 +12,7 @@ pub mod journal;
 pub mod lag;
 pub mod messages;
 mod outages;
-mod ranges;
+pub mod ranges;
 pub mod rebalances;
 pub mod records;
 mod unprocessed;
