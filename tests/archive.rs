@@ -2,7 +2,7 @@
 
 use moving_parts::article::{self, Pictures, Stills};
 use moving_parts::explainers::{REGISTRY, TOPICS, find};
-use moving_parts::front::{courses, index, search};
+use moving_parts::front::courses;
 use moving_parts::markup::address;
 use teaching::StepName;
 use teaching::lesson::draft::{Draft, DraftStep};
@@ -34,8 +34,7 @@ fn no_successor_term_course_or_search_leads_to_the_archive() {
     for ours in courses::read(&courses).unwrap().ours {
         links.extend(ours.course.items().map(|item| item.lesson.start()));
     }
-    let index = index::write().unwrap();
-    for page in search::read(&index).unwrap().pages {
+    for page in &super::search::site_index().pages {
         if page.link.contains("?lesson=") {
             links.push(page.link.to_string());
         }

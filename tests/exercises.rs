@@ -2,7 +2,7 @@
 //! order.
 
 use moving_parts::explainers::{TOPICS, find};
-use moving_parts::front::{index, search};
+use moving_parts::front::search;
 use moving_parts::learning::LessonRef;
 use moving_parts::learning::progress::{DAY, Progress};
 use moving_parts::learning::round::{QUESTIONS, Reply, Round, worth_asking};
@@ -135,14 +135,13 @@ fn practice_asks_what_is_due_or_has_been_read() {
 
 #[test]
 fn the_search_leads_to_practice() {
-    let file = index::write().unwrap();
-    let index = search::read(&file).unwrap();
+    let index = super::search::site_index();
     for (query, address) in [
         ("quiz", "#/practice"),
         ("kafka quiz", "#/practice?topics=kafka"),
         ("flashcards", "#/revise"),
         ("homework", "#/exam"),
     ] {
-        assert_eq!(search::search(&index, query).hits[0].address(), address, "{query}");
+        assert_eq!(search::search(index, query).hits[0].address(), address, "{query}");
     }
 }

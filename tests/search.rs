@@ -3,10 +3,14 @@
 use moving_parts::explainers::TOPICS;
 use moving_parts::front::search::Index;
 use moving_parts::front::{index, reader_questions, search};
+use std::sync::LazyLock;
 use teaching::lesson::Outline;
 
-fn site_index() -> Index<'static> {
-    search::read(index::write().unwrap().leak()).expect("an index")
+/// Writing the index takes a second, so all tests share one.
+pub fn site_index() -> &'static Index<'static> {
+    static INDEX: LazyLock<Index> =
+        LazyLock::new(|| search::read(index::write().unwrap().leak()).expect("an index"));
+    &INDEX
 }
 
 #[test]
@@ -14,7 +18,7 @@ fn every_title_and_search_term_finds_its_page() {
     let index = site_index();
     let finds = |query: &str, link: &str| {
         assert!(
-            search::search(&index, query).hits.iter().any(|hit| hit.page.link == link),
+            search::search(index, query).hits.iter().any(|hit| hit.page.link == link),
             "“{query}” does not find {link}"
         );
     };
@@ -62,7 +66,7 @@ fn a_reader_s_question_opens_the_step_that_answers_it() {
         let slug = topic.entry.meta.slug;
         for question in reader_questions::of(slug).unwrap() {
             let link = format!("#/{slug}?lesson={}.{}", question.lesson, question.step);
-            let hits = search::search(&index, &question.text).hits;
+            let hits = search::search(index, &question.text).hits;
             if !hits.iter().any(|hit| hit.link() == link) {
                 missed.push(format!("“{}” does not find {link}", question.text));
             }
@@ -75,7 +79,7 @@ fn a_reader_s_question_opens_the_step_that_answers_it() {
 fn questions_find_their_lesson_first() {
     let index = site_index();
     let first =
-        |query: &str| search::search(&index, query).hits.first().map_or("", |hit| hit.page.link);
+        |query: &str| search::search(index, query).hits.first().map_or("", |hit| hit.page.link);
     for (query, link) in [
         ("thundering herd", "#/cache?lesson=stampede"),
         ("R + W > N", "#/quorum?lesson=quorum-rule"),
@@ -113,7 +117,7 @@ fn a_question_in_everyday_words_finds_its_topic_first_and_offers_the_article() {
         ("redis memory doubles during bgsave", "redis"),
         ("can I average p99 from several servers in prometheus", "monitoring"),
     ] {
-        let hits = search::search(&index, query).hits;
+        let hits = search::search(index, query).hits;
         assert_eq!(hits[0].page.topic, topic, "{query}");
         assert!(hits.iter().any(|hit| hit.link() == format!("#/{topic}")), "{query}");
     }
@@ -127,7 +131,7 @@ fn a_word_that_the_best_topic_lacks_is_named() {
         ("kafka rebalance on Wednesdays xyzzy", "kafka", "Wednesdays xyzzy"),
         ("etcdserver: no leader", "raft", "etcdserver"),
     ] {
-        let found = search::search(&index, query);
+        let found = search::search(index, query);
         assert_eq!(
             (found.hits[0].page.topic, &*found.missing_words.join(" ")),
             (topic, missing),
@@ -135,7 +139,7 @@ fn a_word_that_the_best_topic_lacks_is_named() {
         );
     }
     for query in ["java memory leak", "css grid layout", "git merge conflict"] {
-        let found = search::search(&index, query);
+        let found = search::search(index, query);
         assert!(
             found.hits.is_empty() || !found.missing_words.is_empty(),
             "“{query}” is not taught here"
@@ -155,7 +159,7 @@ fn a_hit_quotes_the_sentence_that_matched() {
         ("reduceByKey", "#/batch?lesson=", "reduceByKey"),
         ("Why does deleted data come back?", "#/quorum?explore=tombstones", "delete"),
     ] {
-        let found = search::search(&index, query);
+        let found = search::search(index, query);
         let hit = &found.hits[0];
         let sentence = found
             .sentence(hit, &teaching::lesson::library::bundle(hit.page.topic).unwrap())
@@ -179,13 +183,13 @@ fn a_setting_is_found_as_a_configuration_spells_it() {
         "raise max.poll.interval.ms",
     ] {
         assert_eq!(
-            search::search(&index, query).hits[0].address(),
+            search::search(index, query).hits[0].address(),
             "#/kafka?find=max.poll.interval.ms",
             "{query}"
         );
     }
     assert_eq!(
-        search::search(&index, "maxPollIntervalMs").hits[0].page.title,
+        search::search(index, "maxPollIntervalMs").hits[0].page.title,
         "max.poll.interval.ms"
     );
 }
@@ -204,12 +208,12 @@ fn errors_symptoms_and_calculators_are_found() {
         ("in-memory cache stale on other pods", "#/cache?lesson=race"),
         ("We went to three pods, and the backend gets three times our limit", "gateways.1"),
     ] {
-        let link = search::search(&index, query).hits[0].link();
+        let link = search::search(index, query).hits[0].link();
         assert!(link.contains(part), "{query}: {link}");
     }
-    assert_eq!(search::search(&index, "capacity calculator").hits[0].address(), "#/capacity");
+    assert_eq!(search::search(index, "capacity calculator").hits[0].address(), "#/capacity");
     assert!(
-        search::search(&index, "RecordTooLargeException").hits[0]
+        search::search(index, "RecordTooLargeException").hits[0]
             .about()
             .ends_with("Not simulated here.")
     );
@@ -220,7 +224,7 @@ fn a_course_is_found() {
     let index = site_index();
     let course = moving_parts::learning::course::fragment_of_ours("interview");
     assert!(
-        search::search(&index, "interview").hits.iter().take(3).any(|hit| hit.address() == course)
+        search::search(index, "interview").hits.iter().take(3).any(|hit| hit.address() == course)
     );
 }
 
@@ -243,14 +247,14 @@ fn a_hit_opens_the_step_that_answers() {
         ("X-RateLimit headers", "#/rate-limiting?lesson=clients.5"),
         ("Token bucket and leaky bucket", "#/rate-limiting?lesson=bucket.1"),
     ] {
-        assert_eq!(search::search(&index, query).hits[0].link(), link, "{query}");
+        assert_eq!(search::search(index, query).hits[0].link(), link, "{query}");
     }
 }
 
 #[test]
 fn a_product_that_no_step_names_opens_the_real_systems() {
     let index = site_index();
-    let address = |query: &str| search::search(&index, query).hits[0].address();
+    let address = |query: &str| search::search(index, query).hits[0].address();
     assert_eq!(address("reduceByKey"), "batch.html#/batch/real-systems");
     assert_eq!(address("Mesos"), "batch--scale.html#/batch/scale.real-systems");
     assert_eq!(address("what does partition tolerance mean"), "cap.html#/cap/choice.6");
@@ -264,7 +268,7 @@ fn terms_of_system_design_find_their_topic_among_the_first_three() {
     for line in include_str!("samples/search-terms.txt").lines().skip(1) {
         let (topic, terms) = line.split_once(": ").expect(line);
         for term in terms.split(", ") {
-            let hits = search::search(&index, term).hits;
+            let hits = search::search(index, term).hits;
             if !hits.iter().take(3).any(|hit| link::parse(&hit.link()).0.slug == topic) {
                 missed.push((term, topic));
             }
@@ -281,7 +285,7 @@ fn four_in_five_symptoms_find_their_topic_among_the_first_three() {
     let mut missed = Vec::new();
     for line in &lines {
         let (topics, symptom) = line.split_once(": ").expect(line);
-        let hits = search::search(&index, symptom).hits;
+        let hits = search::search(index, symptom).hits;
         if !hits.iter().take(3).any(|hit| topics.split(' ').any(|topic| topic == hit.page.topic)) {
             missed.push(line);
         }
