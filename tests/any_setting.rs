@@ -260,7 +260,7 @@ fn early_results(awaited: &[StepResult], state: &PageState) -> Vec<String> {
 fn every_figure_holds_at_any_setting() {
     let mut faults = Vec::new();
     let with_controls = figures().into_iter().filter(|(_, _, step)| !step.controls.is_empty());
-    for (address, entry, step) in tier::sample(with_controls) {
+    for (address, entry, step) in tier::sparse_sample(with_controls) {
         let awaited = awaited_results(entry, step);
         for mut random in draws(&address) {
             let mut state = open_figure(&address);

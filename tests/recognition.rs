@@ -5,6 +5,7 @@ use moving_parts::explainers::{READING, TOPICS, find, paste, topic_folder};
 use moving_parts::learning::files::is_for_learning;
 use moving_parts::recognition::{self, is_misplaced};
 use std::fs;
+use testkit::tier;
 
 /// The topics that are offered for an input, the best first.
 fn offered(bytes: &[u8]) -> Vec<&'static str> {
@@ -13,7 +14,7 @@ fn offered(bytes: &[u8]) -> Vec<&'static str> {
 
 #[test]
 fn every_example_is_offered_to_its_explainer_however_it_was_copied() {
-    let mut missed = Vec::new();
+    let mut copies = Vec::new();
     for topic in READING {
         for import in topic.imports {
             let text = import.example;
@@ -25,13 +26,15 @@ fn every_example_is_offered_to_its_explainer_however_it_was_copied() {
                 text.replace('\n', "\r\n").into(),
                 utf16,
             ];
-            let wrong = forms
-                .iter()
-                .map(|form| offered(form))
-                .find(|offered| !offered.contains(&topic.slug));
-            if let Some(offered) = wrong {
-                missed.push(format!("{} goes to {offered:?}", import.kind));
-            }
+            copies.extend(forms.map(|form| (topic.slug, import.kind, form)));
+        }
+    }
+
+    let mut missed = Vec::new();
+    for (slug, kind, bytes) in tier::sample(copies) {
+        let offered = offered(&bytes);
+        if !offered.contains(&slug) {
+            missed.push(format!("{kind} goes to {offered:?}"));
         }
     }
     assert_eq!(missed, [""; 0]);
@@ -39,27 +42,27 @@ fn every_example_is_offered_to_its_explainer_however_it_was_copied() {
 
 #[test]
 fn no_explainer_sends_away_a_paste_that_it_understands() {
-    let mut sent_away = Vec::new();
-    let mut count = 0;
+    let mut pastes = Vec::new();
     for topic in TOPICS {
-        let slug = topic.entry.meta.slug;
+        let folder = topic_folder(topic.entry.meta.slug).join("tests/pastes");
         for import in topic.imports {
-            let files =
-                testkit::files::list(topic_folder(slug).join("tests/pastes").join(import.kind));
-            count += files.len();
-            for file in testkit::tier::sample(files) {
-                let bytes = fs::read(&file).unwrap();
-                if !is_misplaced(&recognition::of(&bytes), slug) {
-                    continue;
-                }
-                let (_, is_understood) = paste::import_report(topic, import.kind, &bytes);
-                if is_understood {
-                    sent_away.push(format!("{} goes to {:?}", file.display(), offered(&bytes)));
-                }
-            }
+            let files = testkit::files::list(folder.join(import.kind));
+            pastes.extend(files.into_iter().map(|file| (topic, import.kind, file)));
         }
     }
-    assert!(count > 100, "only {count} pastes were found");
+    assert!(pastes.len() > 100, "only {} pastes were found", pastes.len());
+
+    let mut sent_away = Vec::new();
+    for (topic, kind, file) in tier::sparse_sample(pastes) {
+        let bytes = fs::read(&file).unwrap();
+        if !is_misplaced(&recognition::of(&bytes), topic.entry.meta.slug) {
+            continue;
+        }
+        let (_, is_understood) = paste::import_report(topic, kind, &bytes);
+        if is_understood {
+            sent_away.push(format!("{} goes to {:?}", file.display(), offered(&bytes)));
+        }
+    }
     assert_eq!(sent_away, [""; 0]);
 }
 

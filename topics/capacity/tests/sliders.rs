@@ -1,6 +1,7 @@
 //! Sliders and the sheet are two views of the same text.
 
 use explainer::Player;
+use testkit::tier;
 
 fn with_sheet(text: &str) -> Box<dyn Player> {
     let (mut player, _) = testkit::steps::open(&capacity::REGISTRATION, "");
@@ -69,7 +70,7 @@ fn copies_are_whole_and_a_share_ends_at_all() {
 #[test]
 fn every_slider_of_every_preset_shows_the_end_to_which_it_was_moved() {
     let preset = with_sheet("").schema()[0];
-    for word in (0..=preset.range().1).map(|value| preset.write(value)) {
+    for word in tier::sample((0..=preset.range().1).map(|value| preset.write(value))) {
         let query = format!("preset={word}&order=1-spare");
         let (player, _) = testkit::steps::open(&capacity::REGISTRATION, &query);
         let before = player.sliders().unwrap();

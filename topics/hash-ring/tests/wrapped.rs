@@ -2,6 +2,7 @@
 //! mail program has wrapped its lines.
 
 use super::imports::{adopted, read};
+use testkit::tier;
 
 /// Wraps a line as a terminal does, even within a word.
 fn anywhere(line: &str, width: usize) -> Vec<String> {
@@ -44,7 +45,7 @@ fn assert_same_at_every_width(key: &str, text: &str) {
         (imported.words(), adopted(imported).1)
     };
     let whole = meaning(text);
-    for width in 40..=140 {
+    for width in tier::sample(40..=140) {
         for wrap in [anywhere, anywhere_trimmed, between_words] {
             let lines: Vec<String> =
                 text.lines().map(|line| wrap(line, width).join("\n")).collect();

@@ -12,7 +12,7 @@ use kafka::import::IMPORTS;
 use kafka::settings::{Acks, AssignorChoice, Commit, OffsetReset, Setting};
 use kafka::{ENTRY, REGISTRATION, Settings, World, faults};
 use testkit::pastes::errors;
-use testkit::{Json, Value, files};
+use testkit::{Json, Value, files, tier};
 
 fn defaults_of(client: Client) -> Settings {
     let mut settings = Settings { client, ..Settings::new() };
@@ -191,7 +191,7 @@ fn each_client_is_detected_and_read_in_its_own_spelling() {
 #[test]
 fn the_search_gives_each_configuration_its_expected_verdicts() {
     let mut wrong = Vec::new();
-    for Configuration { verdicts: expected, paste, .. } in testkit::tier::sample(configurations()) {
+    for Configuration { verdicts: expected, paste, .. } in tier::sparse_sample(configurations()) {
         let mut search = search_of(&paste);
         search.find_counterexamples();
         let found = verdicts(&search.report()).join(" ");
@@ -217,7 +217,6 @@ fn two_replicas_get_a_third_before_a_minimum_of_two() {
 
 /// A remedy's lines, pasted again, must give its settings. Commits are left out, because their
 /// lines describe code in comments, which the import does not read.
-/// read.
 #[test]
 fn the_lines_of_a_remedy_are_in_the_clients_spelling() {
     let is_plain = |key: &str| ["acks", "idempotent", "reset", "unclean"].contains(&key);

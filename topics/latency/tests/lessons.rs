@@ -7,6 +7,7 @@ use teaching::handout;
 use teaching::lesson::alternatives::cell_text;
 use teaching::snapshots::{self, Screen};
 use testkit::steps::steps;
+use testkit::tier;
 
 /// The calculator shows its results at once. So neither a step with a question nor the step before
 /// it may show the answer.
@@ -87,7 +88,8 @@ fn each_row_of_a_table_has_the_numbers_of_its_picture() {
     let mut compared_rows = 0;
     for step in steps(&latency::REGISTRATION).map(|lesson_step| lesson_step.step) {
         let Some(table) = step.alternatives() else { continue };
-        for (servers, has_fault) in [("20", false), ("20", true), ("1", false), ("100", false)] {
+        let cases = [("20", false), ("20", true), ("1", false), ("100", false)];
+        for (servers, has_fault) in tier::sample(cases) {
             let mut attempt = step.attempt();
             attempt.set("servers", servers);
             table.switch_fault(has_fault, &mut attempt.link, &step.link());

@@ -11,6 +11,7 @@ use latency::model::sample::{Requests, Sampler, request_count, run};
 use latency::model::show::MS;
 use proptest::prelude::*;
 use std::rc::Rc;
+use testkit::tier;
 
 const SAMPLES: usize = 20_000;
 
@@ -71,14 +72,15 @@ fn parallel_copies_follow_their_order_statistics() {
 /// If there is a formula for a quantile, sampling gives the same value.
 #[test]
 fn formulas_agree_with_samples() {
-    for (text, p99) in [
+    let cases = [
         // The p99 of the slowest of 100 calls is the 0.99^(1/100) quantile of a single call. This
         // is 3.7178 standard deviations above the median: 10 · 6^(3.7178 / 2.3263) ms.
         ("all of 100 × 10 ms p99 60 ms", 175.3),
         ("all of 100:\n first of 2 × 10 ms p99 60 ms", 59.96),
         ("first of 4 × 1..100 ms", 23.4),
         ("2 ms\nfirst of:\n a 10 ms p99 60 ms\n b 40 ms", 42.0),
-    ] {
+    ];
+    for (text, p99) in tier::sample(cases) {
         let path = Rc::new(Path::read(text));
         let known = path.at(0.99).expect("known") / MS;
         assert!((known / p99 - 1.0).abs() < 0.006, "{text}: {known}");
@@ -351,7 +353,7 @@ fn any_line() -> impl Strategy<Value = String> {
 
 proptest! {
     #![proptest_config(ProptestConfig {
-        cases: ::testkit::tier::count(200),
+        cases: tier::count(200),
         ..ProptestConfig::default()
     })]
 

@@ -24,7 +24,7 @@ pub fn the_search_finds_the_known_answers(topic: &Registration) {
     let rows = table.lines().filter(|line| !line.is_empty() && !line.starts_with('#'));
     let rows = match std::env::var("ROW") {
         Ok(text) => rows.filter(|row| row.contains(&text)).collect::<Vec<_>>(),
-        Err(_) => tier::sample(rows).collect::<Vec<_>>(),
+        Err(_) => tier::sparse_sample(rows).collect::<Vec<_>>(),
     };
     assert!(!rows.is_empty(), "the table has no such row");
     let wrong: Vec<_> = rows.into_iter().flat_map(|row| wrong_answers(topic, row)).collect();

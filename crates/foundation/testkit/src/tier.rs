@@ -22,6 +22,11 @@ pub fn sample<T>(cases: impl IntoIterator<Item = T>) -> impl Iterator<Item = T> 
     cases.into_iter().step_by(stride())
 }
 
+/// A sample of the sample, for a sweep whose plain sample would still take many seconds.
+pub fn sparse_sample<T>(cases: impl IntoIterator<Item = T>) -> impl Iterator<Item = T> {
+    sample(sample(cases))
+}
+
 /// How many seeds, steps or random inputs to run, if a full run has `full` of them.
 pub fn count(full: u32) -> u32 {
     full.div_ceil(stride() as u32)

@@ -1,5 +1,6 @@
 //! Random walks: simulated readers do anything that the page allows, in runs with all kinds of
-//! settings. Each test takes a few hundred to a few thousand steps. //!
+//! settings. Each test takes a few hundred to a few thousand steps.
+//!
 //! `WALK_STEPS=5000 cargo test --profile walk walks -- --nocapture` takes a longer walk, and
 //! `WALK_SEED=7` another one. The profile `walk` has overflow checks.
 

@@ -8,6 +8,7 @@ use cache::settings::Setting;
 use cache::steady_state::{Staleness, SteadyState};
 use draw::scene::Shape;
 use explainer::{Drawing, Drawn, SettingRules, Strokes, View};
+use testkit::tier;
 
 /// A cache with room for all keys, in front of a database without a queue.
 const ROOMY: &str = "capacity=4000&slots=100&warm=20000";
@@ -79,7 +80,7 @@ fn a_time_to_live_of_a_minute_or_an_hour_is_as_stale_as_the_renewal_argument_say
 #[test]
 fn each_cause_of_stale_reads_has_the_share_that_long_runs_have() {
     let mut faults = Vec::new();
-    for query in [
+    let queries = [
         "write=around&ttl=60000&rate=20&keys=300&ratio=50",
         "write=around&ttl=60000&rate=20&keys=300&ratio=20&written=even",
         "write=delete&lose=200000&ttl=60000&rate=10&keys=40&ratio=20",
@@ -94,7 +95,8 @@ fn each_cause_of_stale_reads_has_the_share_that_long_runs_have() {
         // With evictions. A run has the `capacity`, and the steady state the `entries`.
         "write=around&ttl=20000&rate=100&keys=1000&ratio=20&capacity=200&entries=200",
         "write=delete&lose=200000&rate=100&keys=1000&skew=50&ratio=3&capacity=300&entries=300",
-    ] {
+    ];
+    for query in tier::sample(queries) {
         let formula = figures(&steady(query));
         let runs = simulated(query, 3);
         if !are_close(&runs, &formula, 0.12) {
@@ -107,12 +109,13 @@ fn each_cause_of_stale_reads_has_the_share_that_long_runs_have() {
 #[test]
 fn writes_that_store_their_values_have_the_shares_that_long_runs_have() {
     let mut faults = Vec::new();
-    for query in [
+    let queries = [
         "write=set&late=300&ttl=5000&rate=40&keys=200&skew=0&ratio=3",
         "write=through&hop=200&ttl=2000&rate=100&keys=200&ratio=3",
         "write=through&db=200&replica=150&ttl=2000&rate=20&keys=4&skew=0&ratio=20",
         "write=back&late=20&flush=50&ttl=300&rate=3000&keys=500&skew=0&ratio=3",
-    ] {
+    ];
+    for query in tier::sample(queries) {
         let formula = figures(&steady(query));
         let runs = simulated(query, 3);
         if !are_close(&runs, &formula, 0.12) {

@@ -6,6 +6,7 @@ use draw::scene::{Scene, Shape, Token};
 use explainer::settings::Choice;
 use explainer::{Player, View};
 use proptest::prelude::*;
+use testkit::tier;
 
 pub fn open(query: &str) -> Box<dyn Player> {
     (capacity::ENTRY.open)(&link::parse(&format!("#/capacity?{query}")).0).0
@@ -48,7 +49,7 @@ fn check(
 
 #[test]
 fn pictures_of_every_preset_can_be_read() {
-    for preset in Preset::all() {
+    for preset in tier::sample(Preset::all()) {
         let mut player = open(&format!("preset={}", preset.word()));
         while player.refine() {}
         for width in [320.0, 360.0, 521.0, 700.0, 1_000.0] {
@@ -146,7 +147,8 @@ fn no_meter_of_an_order_touches_a_text() {
 /// others.
 #[test]
 fn pictures_of_every_lesson_step_can_be_read() {
-    for step in teaching::lessons_of(&capacity::ENTRY).iter().flat_map(|lesson| lesson.steps) {
+    let steps = teaching::lessons_of(&capacity::ENTRY).iter().flat_map(|lesson| lesson.steps);
+    for step in tier::sample(steps) {
         let mut player = open(step.state);
         for moment in [player.now(), step.end().max(player.now())] {
             player.seek(moment);

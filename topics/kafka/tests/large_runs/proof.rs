@@ -118,7 +118,7 @@ fn differences(exact: &World, coarse: &World) -> Vec<String> {
 #[test]
 fn large_entries_give_the_results_of_single_records() {
     let mut failures = Vec::new();
-    for (link, size) in tier::sample((0..LINKS).map(random_link)) {
+    for (link, size) in tier::sparse_sample((0..LINKS).map(random_link)) {
         let inputs = Inputs::of(&link).expect(&link);
         let coarse = run(&inputs, size, 0);
         let exact = run(&inputs, 1, 0);

@@ -8,12 +8,12 @@ mod harmless;
 mod missing_column;
 mod numbers;
 
-use crate::files;
+use crate::{files, tier};
 use explainer::Registration;
 use explainer::own_data::{Import, InputMode, Meaning, Rank};
 use parsers::paste::echo::{Echo, Sense, Shown};
 use parsers::paste::{self, Answer, import_report, kinds};
-use std::fs;
+use std::{fs, iter};
 
 const MOST_HEAD_LETTERS: usize = 140;
 const MOST_MEANING_LETTERS: usize = 300;
@@ -51,10 +51,9 @@ pub fn all_findings_about_pastes_are_well_formed(topic: &Registration) {
     let mut wrong = Vec::new();
     for import in topic.imports.iter().filter(|import| import.input_mode != InputMode::File) {
         wrong.extend(faults_of_fields(import));
-        for (name, bytes) in samples(topic, import.kind)
-            .into_iter()
-            .chain([("example".into(), import.example.into())])
-        {
+        let example = ("example".into(), import.example.into());
+        let pastes = iter::once(example).chain(samples(topic, import.kind));
+        for (name, bytes) in tier::sample(pastes) {
             let answer = paste::read(import, &bytes).analysed();
             if answer.result.is_ok() {
                 let faults = [
