@@ -20,7 +20,7 @@ use practice::url::{EXAM, PRACTICE, REVISE, with_topics};
 use questions::Question;
 use std::collections::BTreeSet;
 use std::io;
-use teaching::lesson::{IN_PRACTICE, Outline, glossary};
+use teaching::lesson::{IN_PRACTICE, Outline, glossary, repository};
 use teaching::{Lesson, Step, algorithm, prose};
 
 pub fn write() -> io::Result<String> {
@@ -195,8 +195,7 @@ fn error_records(topic: &Registration) -> io::Result<String> {
         return Ok(records);
     };
     let meta = topic.entry.meta;
-    let table =
-        std::fs::read_to_string(explainer::topic_folder(meta.slug).join("src/import/errors.tsv"))?;
+    let table = repository::read(&format!("topics/{}/src/import/errors.tsv", meta.slug))?;
     for error in KnownError::all_in(table.leak()) {
         let name = error.samples().next().unwrap_or_default();
         let pasted = paste::read(import, name.as_bytes()).result;

@@ -9,6 +9,7 @@
 
 use std::io;
 use teaching::StepName;
+use teaching::lesson::repository;
 
 const FILE: &str = "search.txt";
 
@@ -21,9 +22,8 @@ pub struct ReaderQuestion {
 }
 
 pub fn of(topic: &str) -> io::Result<Vec<ReaderQuestion>> {
-    let in_file = |why: String| io::Error::other(format!("topics/{topic}/{FILE}: {why}"));
-    let file = std::fs::read_to_string(explainer::topic_folder(topic).join(FILE));
-    parse(&file.map_err(|error| in_file(error.to_string()))?).map_err(in_file)
+    let path = format!("topics/{topic}/{FILE}");
+    parse(&repository::read(&path)?).map_err(|why| io::Error::other(format!("{path}: {why}")))
 }
 
 fn parse(file: &str) -> Result<Vec<ReaderQuestion>, String> {

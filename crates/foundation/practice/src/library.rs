@@ -2,7 +2,7 @@
 //! the exercises of all topics.
 
 use crate::{Exercise, Origin, markdown};
-use teaching::lesson::{FileError, library, slug_of};
+use teaching::lesson::{FileError, library, repository, slug_of};
 
 /// The exercises in a text that `bundle` has made, or in several such texts one after another.
 pub fn read(bundle: &str) -> Result<Vec<Exercise>, FileError> {
@@ -22,18 +22,16 @@ pub fn read(bundle: &str) -> Result<Vec<Exercise>, FileError> {
 }
 
 /// Joins the files in a topic's folder `exercises/`, which may be missing.
-#[cfg(not(target_arch = "wasm32"))]
 pub fn bundle(topic: &str) -> std::io::Result<String> {
-    let folder = explainer::topic_folder(topic).join("exercises");
-    if folder.exists() {
-        library::bundle_folder(folder, &format!("{topic}/"))
+    let folder = format!("topics/{topic}/exercises");
+    if repository::exists(&folder) {
+        library::bundle_folder(&folder, &format!("{topic}/"))
     } else {
         Ok(String::new())
     }
 }
 
 /// A topic's exercises, the easiest first.
-#[cfg(not(target_arch = "wasm32"))]
 pub fn of(topic: &str) -> std::io::Result<Vec<Exercise>> {
     read(&bundle(topic)?).map_err(|mistake| std::io::Error::other(mistake.to_string()))
 }

@@ -6,7 +6,6 @@
 //! its label to the statement before it, which is then highlighted whenever that very call has run.
 //! Nothing can follow a return, so a call just before one labels that instead.
 
-#[cfg(not(target_arch = "wasm32"))]
 pub use files::{RELEASED_INCLUDES, offered, read};
 
 /// One line of a listing. Consecutive lines of a comment are joined, so that they can wrap anew.
@@ -17,10 +16,9 @@ pub struct SourceLine {
     pub labels: Vec<String>,
 }
 
-#[cfg(not(target_arch = "wasm32"))]
 mod files {
     use super::{SourceLine, excerpt};
-    use crate::lesson::archive;
+    use crate::lesson::{archive, repository};
     use explainer::Entry;
     use std::collections::BTreeMap;
 
@@ -33,8 +31,7 @@ mod files {
     pub fn read(include: &str) -> Result<Vec<SourceLine>, String> {
         let (path, anchor) =
             include.rsplit_once(':').ok_or(format!("write “{include}” as PATH:ANCHOR"))?;
-        let source = std::fs::read_to_string(explainer::repository_root().join(path))
-            .map_err(|error| format!("{path}: {error}"))?;
+        let source = repository::read(path).map_err(|error| error.to_string())?;
         excerpt(&source, anchor).map_err(|why| format!("{path}: {why}"))
     }
 
@@ -48,8 +45,8 @@ mod files {
         }
 
         // Most topics have no rules, and no such file.
-        let path = explainer::topic_folder(entry.meta.slug).join(RELEASED_INCLUDES);
-        for line in std::fs::read_to_string(path).unwrap_or_default().lines() {
+        let path = format!("topics/{}/{RELEASED_INCLUDES}", entry.meta.slug);
+        for line in repository::read(&path).unwrap_or_default().lines() {
             let (include, successors) = line.split_once(' ').unwrap_or((line, line));
             offered.insert(include.into(), successors.split(' ').map(String::from).collect());
         }

@@ -95,12 +95,10 @@ pub fn terms() -> Option<&'static [Term]> {
     TERMS.get().map(Vec::as_slice).or_else(|| add(&file().ok()?))
 }
 
-/// The glossary's text, from the repository in which this program was compiled. Fails if it has a
-/// mistake.
-#[cfg(not(target_arch = "wasm32"))]
+/// The glossary's text, from the repository. Fails if it has a mistake.
 pub fn file() -> std::io::Result<String> {
     const FILE: &str = "glossary/terms.md";
-    let text = std::fs::read_to_string(explainer::repository_root().join(FILE))?;
+    let text = super::repository::read(FILE)?;
     read(&text).map_err(|(line, why)| std::io::Error::other(format!("{FILE}:{line}: {why}")))?;
     Ok(text)
 }

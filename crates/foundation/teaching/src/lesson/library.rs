@@ -100,47 +100,60 @@ pub fn is_bundle(text: &str) -> bool {
     text.is_empty() || text.starts_with(SEPARATOR)
 }
 
+/// The function that `lessons_of` calls for a topic whose lessons have not been added.
+#[cfg(target_arch = "wasm32")]
+static LOAD_MISSING: Mutex<fn(&Entry)> = Mutex::new(|_| ());
+
+/// Sets a function that adds a topic's lessons when they are first asked for.
+#[cfg(target_arch = "wasm32")]
+pub fn load_missing_with(load: fn(&Entry)) {
+    *LOAD_MISSING.lock().unwrap_or_else(PoisonError::into_inner) = load;
+}
+
 /// A topic's built-in lessons. There are none until the page has added them.
 #[cfg(target_arch = "wasm32")]
 pub fn lessons_of(entry: &Entry) -> &'static [Lesson] {
-    loaded_lessons(entry.meta.slug).unwrap_or_default()
+    let slug = entry.meta.slug;
+    if loaded_lessons(slug).is_none() {
+        let load = *LOAD_MISSING.lock().unwrap_or_else(PoisonError::into_inner);
+        load(entry);
+    }
+    loaded_lessons(slug).unwrap_or_default()
 }
 
+pub use super::mistakes::mistakes;
 #[cfg(not(target_arch = "wasm32"))]
-pub use {
-    super::mistakes::mistakes,
-    files::{archive_bundle, archive_folder, bundle, bundle_folder, folder, lessons_of},
-};
+pub use files::lessons_of;
+pub use files::{archive_bundle, archive_folder, bundle, bundle_folder, folder};
 
-/// Reads lessons from the file system, for native programs and tests.
-#[cfg(not(target_arch = "wasm32"))]
+/// Reads lessons from the repository.
 mod files {
     use super::*;
-    use std::path::{Path, PathBuf};
-    use std::{fs, io};
+    use crate::lesson::repository;
+    use std::io;
 
-    /// The folder with a topic's lessons, in the repository in which this program was compiled.
-    pub fn folder(slug: &str) -> PathBuf {
-        explainer::topic_folder(slug).join("lessons")
+    /// The folder with a topic's lessons, from the repository's root.
+    pub fn folder(slug: &str) -> String {
+        format!("topics/{slug}/lessons")
     }
 
-    pub fn archive_folder(slug: &str) -> PathBuf {
-        explainer::topic_folder(slug).join(archive::FOLDER)
+    pub fn archive_folder(slug: &str) -> String {
+        format!("topics/{slug}/{}", archive::FOLDER)
     }
 
     /// Joins the files of a topic's archive. Empty if it has none.
     pub fn archive_bundle(slug: &str) -> io::Result<String> {
         let folder = archive_folder(slug);
-        if folder.exists() { bundle_folder(folder, "") } else { Ok(String::new()) }
+        if repository::exists(&folder) { bundle_folder(&folder, "") } else { Ok(String::new()) }
     }
 
     /// Joins the files of a topic's lessons, in the order of their numbers, its questions, and the
     /// index of its archive.
     pub fn bundle(slug: &str) -> io::Result<String> {
-        let mut bundle = bundle_folder(folder(slug), "")?;
-        let questions = explainer::topic_folder(slug).join(QUESTIONS_FILE);
-        if questions.exists() {
-            bundle += &bundle_entry(&questions, QUESTIONS_FILE)?;
+        let mut bundle = bundle_folder(&folder(slug), "")?;
+        let questions = format!("topics/{slug}/{QUESTIONS_FILE}");
+        if repository::exists(&questions) {
+            bundle += &bundled(QUESTIONS_FILE, &repository::read(&questions)?);
         }
         let index = archive::index_of(&archive_bundle(slug)?);
         if !index.is_empty() {
@@ -149,45 +162,29 @@ mod files {
         Ok(bundle)
     }
 
-    fn error_in_file(path: &Path, error: io::Error) -> io::Error {
-        io::Error::other(format!("{}: {error}", path.display()))
-    }
-
-    /// Reads a file, and formats it as it appears in a bundle under this name.
-    fn bundle_entry(path: &Path, name: &str) -> io::Result<String> {
-        let text = fs::read_to_string(path).map_err(|error| match error.kind() {
-            io::ErrorKind::InvalidData => {
-                error_in_file(path, io::Error::other("this is not UTF-8; save it as that"))
-            }
-            _ => error_in_file(path, error),
-        })?;
-        Ok(bundled(name, &text))
-    }
-
     /// The 2 of `02-split-vote.md`.
     fn leading_number(file_name: &str) -> Option<u32> {
         file_name.split('-').next()?.parse().ok()
     }
 
     /// Joins any folder of numbered Markdown files. Their names get the `prefix`.
-    pub fn bundle_folder(folder: PathBuf, prefix: &str) -> io::Result<String> {
-        let mut names = Vec::new();
-        for file in fs::read_dir(&folder).map_err(|error| error_in_file(&folder, error))? {
-            names.push(file?.file_name().to_string_lossy().into_owned());
-        }
+    pub fn bundle_folder(folder: &str, prefix: &str) -> io::Result<String> {
+        let mut names = repository::list(folder)?;
         // Editors keep hidden files beside the one that is open.
         names.retain(|name| name.ends_with(".md") && !name.starts_with('.'));
         names.sort_by_key(|name| (leading_number(name), name.clone()));
 
         let mut bundle = String::new();
         for name in names {
-            bundle += &bundle_entry(&folder.join(&name), &format!("{prefix}{name}"))?;
+            let text = repository::read(&format!("{folder}/{name}"))?;
+            bundle += &bundled(&format!("{prefix}{name}"), &text);
         }
         Ok(bundle)
     }
 
     /// A topic's built-in lessons. A lesson with a mistake is left out, with a message on the
     /// standard error output.
+    #[cfg(not(target_arch = "wasm32"))]
     pub fn lessons_of(entry: &Entry) -> &'static [Lesson] {
         let slug = entry.meta.slug;
         if loaded_lessons(slug).is_none() {

@@ -22,12 +22,12 @@ pub mod glossary;
 pub mod library;
 pub mod lines;
 mod markdown;
-#[cfg(not(target_arch = "wasm32"))]
 mod mistakes;
 mod names;
 mod outline;
 pub mod own;
 pub mod properties;
+pub mod repository;
 mod sheet_number;
 mod stops;
 mod task;

@@ -102,7 +102,6 @@ pub(super) fn check(draft: &Draft) -> Result<(), LineError> {
 
 /// Checks the names of a lesson's steps against the names of its `archived` steps. Together, they
 /// must be 1, 2, 3 and so on, because an embedding page counts through them.
-#[cfg(not(target_arch = "wasm32"))]
 pub(super) fn faults(lesson: &Lesson, archived: &[Step]) -> Vec<LineError> {
     let used: Vec<StepName> = lesson.steps.iter().chain(archived).map(|step| step.name).collect();
     let lowest_unused = (1..).map(StepName).find(|name| !used.contains(name));
