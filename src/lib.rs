@@ -3,14 +3,14 @@
 //!
 //! This crate is the app around the topics, which are crates of their own in `topics/`. `web` is
 //! the Leptos page, and the only module that knows the DOM. `state` has the page's logic.
-//! `article`, `front` and `markup` write HTML at build time. `models`, `sim`, `link` and `draw` are
-//! the stable API for other programs.
+//! `article`, `front` and `markup` write the HTML that `prerender` puts into the site. `models`,
+//! `sim`, `link` and `draw` are the stable API for other programs.
 
 // `every_topic!(each)` passes the crate of each topic to the macro `each`, with a name for the
 // module with its extras.
 include!(concat!(env!("OUT_DIR"), "/topics.rs"));
 
-#[cfg(not(target_arch = "wasm32"))]
+#[cfg(prerenders)]
 pub mod article;
 pub mod benchmarks;
 pub mod exam;
@@ -19,8 +19,9 @@ pub mod export;
 pub mod front;
 pub mod learning;
 pub mod markup;
-#[cfg(not(headline_only))]
 pub mod models;
+#[cfg(prerenders)]
+pub mod prerender;
 pub mod previews;
 pub mod recognition;
 pub mod slides;
@@ -38,6 +39,5 @@ pub use {draw, link, sim};
 #[cfg(test)]
 extern crate self as moving_parts;
 #[cfg(test)]
-#[cfg(not(headline_only))]
 #[path = "../tests/pure.rs"]
 mod pure;

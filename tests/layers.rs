@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use std::fs;
 
 /// The modules of `src/`, the lowest layer first. Those of one layer may use each other.
-const LAYERS: [&[&str]; 11] = [
+const LAYERS: [&[&str]; 12] = [
     &["explainers"],
     &["benchmarks"],
     &["markup"],
@@ -16,6 +16,7 @@ const LAYERS: [&[&str]; 11] = [
     &["article"],
     &["front"],
     &["previews"],
+    &["prerender"],
     &["web"],
     &["build", "lib", "models", "native"],
 ];

@@ -2,8 +2,8 @@
 //! that every reader goes through, and one page for each optional *deeper* chapter. A chapter is a
 //! lesson.
 //!
-//! Only the build runs this. In the browser, `web::screens::article` then replaces the still
-//! pictures with running figures.
+//! A release has these pages prerendered. In the browser, `web::screens::article` then replaces the
+//! still pictures with running figures.
 
 mod compact;
 mod contents;
@@ -69,6 +69,13 @@ pub fn write(topic: &Registration, pictures: &mut Pictures) -> Vec<Page> {
         chapters_on_own_pages(topic.entry).map(|lesson| deeper_chapter(topic, lesson, pictures)),
     );
     pages
+}
+
+/// One of the pages of `write`, without the chapters' thumbnails.
+pub fn page(topic: &Registration, name: &str, pictures: &mut Pictures) -> Option<Page> {
+    let Some(slug) = address::chapter_of(name) else { return Some(main_way(topic, pictures)) };
+    let lesson = chapters_on_own_pages(topic.entry).find(|lesson| lesson.slug == slug)?;
+    Some(deeper_chapter(topic, lesson, pictures))
 }
 
 fn main_way(topic: &Registration, pictures: &mut Pictures) -> Page {

@@ -22,7 +22,7 @@ const CHART_WIDTHS: [f32; 2] = [640.0, 350.0];
 #[derive(Clone, Copy, PartialEq)]
 pub enum Stills {
     Drawn,
-    /// For a quick build, in which a figure is empty until it runs.
+    /// For the development build, in which a figure is empty until it runs.
     LeftOut,
 }
 

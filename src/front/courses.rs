@@ -68,20 +68,20 @@ pub fn read(file: &str) -> Option<Courses<'_>> {
     (!all.lessons.is_empty()).then_some(all)
 }
 
-#[cfg(not(target_arch = "wasm32"))]
+#[cfg(prerenders)]
 pub use build::write;
 
-#[cfg(not(target_arch = "wasm32"))]
+#[cfg(prerenders)]
 mod build {
     use super::*;
     use crate::explainers::TOPICS;
     use crate::front::record;
     use crate::learning::LessonRef;
     use explainer::Entry;
-    use std::{fs, io};
+    use std::io;
     use teaching::Lesson;
     use teaching::lesson::timing::minutes;
-    use teaching::lesson::{Depth, archive};
+    use teaching::lesson::{Depth, archive, repository};
 
     /// A reader who meets an exercise for the first time also watches its run, and reads why.
     const EXPLANATION_SECONDS: u32 = 20;
@@ -144,27 +144,18 @@ mod build {
         }
 
         // A course's file is called `NUMBER-NAME.md`, and the number gives the order.
-        let folder = explainer::repository_root().join("courses");
-        let mut names: Vec<_> = fs::read_dir(&folder)?
-            .flatten()
-            .filter_map(|file| file.file_name().into_string().ok())
-            .collect();
+        let mut names = repository::list("courses")?;
         names.sort();
         for name in &names {
             let Some((_, slug)) = name.strip_suffix(".md").and_then(|stem| stem.split_once('-'))
             else {
                 continue;
             };
-            let text = fs::read_to_string(folder.join(name))?;
-            match course::read(&text, &listed) {
-                Ok(_) => file += &record(&["course", slug, &link::encode(&text)]),
-                // The course needs topics that this build lacks. The whole build follows, and names
-                // real mistakes.
-                Err(_) if cfg!(headline_only) => {}
-                Err((line, why)) => {
-                    return Err(io::Error::other(format!("courses/{name}:{line}: {why}")));
-                }
-            }
+            let path = format!("courses/{name}");
+            let text = repository::read(&path)?;
+            course::read(&text, &listed)
+                .map_err(|(line, why)| io::Error::other(format!("{path}:{line}: {why}")))?;
+            file += &record(&["course", slug, &link::encode(&text)]);
         }
         Ok(file)
     }

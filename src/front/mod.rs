@@ -5,18 +5,18 @@
 pub mod component_links;
 pub mod courses;
 pub mod figures;
-#[cfg(not(target_arch = "wasm32"))]
+#[cfg(prerenders)]
 pub mod index;
-#[cfg(not(target_arch = "wasm32"))]
+#[cfg(prerenders)]
 pub mod page;
 pub mod paths;
-#[cfg(not(target_arch = "wasm32"))]
+#[cfg(prerenders)]
 pub mod reader_questions;
 pub mod recaps;
 pub mod search;
 pub mod setting_names;
 
-#[cfg(not(target_arch = "wasm32"))]
+#[cfg(prerenders)]
 fn record(fields: &[&str]) -> String {
     fields.join("\t") + "\n"
 }

@@ -28,10 +28,10 @@ pub fn read(file: &str) -> Option<Vec<TopicRecaps<'_>>> {
     (!topics.is_empty()).then_some(topics)
 }
 
-#[cfg(not(target_arch = "wasm32"))]
+#[cfg(prerenders)]
 pub use build::write;
 
-#[cfg(not(target_arch = "wasm32"))]
+#[cfg(prerenders)]
 mod build {
     use crate::front::record;
     use explainer::words::capitalised;

@@ -1,8 +1,7 @@
-//! Lessons on the command line: their files for the page, their mistakes, and their words.
+//! Lessons on the command line: their mistakes, and their words.
 
-use super::{exercises, fail_with, in_file, marks};
-use explainer::{Readout, Registration};
-use moving_parts::article::listing;
+use super::{fail_with, in_file, marks};
+use explainer::Readout;
 use moving_parts::exam::archive::is_archive;
 use moving_parts::exam::hand_in::is_hand_in;
 use moving_parts::exam::received::Received;
@@ -10,69 +9,13 @@ use moving_parts::explainers::{TOPICS, find};
 use moving_parts::front::courses;
 use moving_parts::learning::course;
 use moving_parts::learning::files::{self, Opened};
-use moving_parts::markup::algorithm::listings_file;
+use moving_parts::prerender::mistakes;
 use parsers::encoding::document_text;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::{fs, io};
 use teaching::lesson::draft::LineError;
-use teaching::lesson::{FileError, StepRun, archive, glossary, library, own};
+use teaching::lesson::{FileError, StepRun, library, own};
 use teaching::{Step, prose};
-
-/// Writes `DIR/SLUG.txt` with the lessons of each topic, its archive, the source code that they
-/// include, the glossary and the exercises.
-/// Fails if one cannot be read, but does not run them.
-pub fn write(dir: &Path) -> io::Result<()> {
-    fs::create_dir_all(dir).map_err(in_file(&dir.to_string_lossy()))?;
-    fs::write(dir.join("glossary.txt"), glossary::file()?)?;
-    let exercises: String = TOPICS
-        .iter()
-        .map(|topic| practice::library::bundle(topic.entry.meta.slug))
-        .collect::<io::Result<_>>()?;
-    fs::write(dir.join("exercises.txt"), &exercises)?;
-    let mut mistakes = Vec::new();
-    if let Err(mistake) = practice::library::read(&exercises) {
-        mistakes.push(mistake.to_string());
-    }
-    for topic in TOPICS {
-        let slug = topic.entry.meta.slug;
-        let live: &str = library::bundle(slug)?.leak();
-        fs::write(dir.join(format!("{slug}.txt")), live)?;
-        mistakes.extend(unreadable_files(topic, live, ["lessons/", ""]));
-        let archived: &str = library::archive_bundle(slug)?.leak();
-        if !archived.is_empty() {
-            fs::write(dir.join(archive::site_file(slug)), archived)?;
-            mistakes.extend(unreadable_files(topic, archived, ["archive/", "archive/"]));
-        }
-        match listing::bundle(topic.entry) {
-            Ok(listings) if listings.is_empty() => {}
-            Ok(listings) => fs::write(dir.join(listings_file(slug)), listings)?,
-            Err(why) => mistakes.push(format!("topics/{slug}/lessons: {why}")),
-        }
-    }
-    fail_with(mistakes)
-}
-
-/// Says which files of a bundle cannot be parsed. The folders of its lessons and of its questions
-/// are relative to the topic's.
-fn unreadable_files(
-    topic: &Registration,
-    bundle: &'static str,
-    [lessons_folder, questions_folder]: [&str; 2],
-) -> Vec<String> {
-    let slug = topic.entry.meta.slug;
-    let mut mistakes = Vec::new();
-    for mistake in library::read_bundle(slug, bundle, (topic.entry.guess)()).filter_map(Result::err)
-    {
-        mistakes.push(format!("topics/{slug}/{lessons_folder}{mistake}"));
-    }
-    let file = library::QUESTIONS_FILE;
-    if let Some(text) = library::file_in(bundle, file)
-        && let Err((line, why)) = questions::parse(text, slug)
-    {
-        mistakes.push(format!("topics/{slug}/{questions_folder}{file}:{line}: {why}"));
-    }
-    mistakes
-}
 
 /// Runs these files, or all our lessons and exercises, and fails with their mistakes. Marks
 /// homework as one class.
@@ -81,7 +24,7 @@ pub fn check(files: &[&str]) -> io::Result<()> {
     if files.is_empty() {
         for topic in TOPICS {
             mistakes.extend(library::mistakes(topic, None)?);
-            mistakes.extend(exercises::mistakes(topic.entry.meta.slug, None)?);
+            mistakes.extend(mistakes::in_exercises(topic.entry.meta.slug, None)?);
         }
     }
     // A course may name the files of its lessons.
@@ -118,22 +61,19 @@ fn mistakes_in_file(
     path: &Path,
     all_files: &[(String, String)],
 ) -> io::Result<Vec<FileError>> {
-    let name = path.file_name().and_then(|name| name.to_str());
-    let is_lesson_of = |slug| {
-        let is_parent = |folder: &PathBuf| folder.canonicalize().ok().as_deref() == path.parent();
-        let folders = [library::folder(slug), library::archive_folder(slug)];
-        folders.iter().any(is_parent) && file.ends_with(".md")
-    };
-    if let Some(topic) = TOPICS.iter().find(|topic| is_lesson_of(topic.entry.meta.slug)) {
-        return library::mistakes(topic, name);
-    }
-    if let Some(topic) = exercises::topic_of(path) {
-        return exercises::mistakes(topic, name);
+    if let Some(mistakes) = in_repository(path).and_then(|path| mistakes::in_file(&path)) {
+        return mistakes;
     }
 
     let bytes = fs::read(path).map_err(in_file(file))?;
     let faults = faults_of_own(&bytes, all_files)?.into_iter();
     Ok(faults.map(|(line, why)| FileError { file: file.to_string(), line, why }).collect())
+}
+
+/// A canonical path as `repository` spells it, if the file is in this program's clone.
+fn in_repository(path: &Path) -> Option<String> {
+    let root = explainer::repository_root().canonicalize().ok()?;
+    Some(path.strip_prefix(root).ok()?.to_str()?.replace(std::path::MAIN_SEPARATOR, "/"))
 }
 
 /// The mistakes of a teacher's own lesson, course, progress or exercise, as the page would name
@@ -149,12 +89,16 @@ fn faults_of_own(bytes: &[u8], all_files: &[(String, String)]) -> io::Result<Vec
             course.err().into_iter().collect()
         }
         Ok(Opened::Exercises(all)) => {
-            all.iter().flat_map(|(_, text)| exercises::faults_of_own(text)).collect()
+            all.iter().flat_map(|(_, text)| faults_of_own_exercise(text)).collect()
         }
         // A saved lecture may be unfinished.
         Ok(Opened::Work(_)) => Vec::new(),
         Err(why) => vec![(1, why)],
     })
+}
+
+fn faults_of_own_exercise(text: &str) -> Vec<LineError> {
+    practice::read(text).map_or_else(|fault| vec![fault], |it| mistakes::in_exercise(&it))
 }
 
 fn faults_of_own_lesson(text: &str) -> Vec<LineError> {

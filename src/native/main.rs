@@ -4,12 +4,8 @@
 #![cfg_attr(target_arch = "wasm32", no_main)]
 #![cfg(not(target_arch = "wasm32"))]
 
-#[cfg(headline_only)]
-extern crate headline as moving_parts;
-
 mod animation;
 mod bench;
-mod exercises;
 mod explore;
 mod failures;
 mod lessons;
@@ -24,20 +20,18 @@ mod slides;
 #[cfg(test)]
 mod tests;
 
-use moving_parts::article::Stills;
 use moving_parts::explainers::TOPICS;
 use moving_parts::export::figure::USUAL_WIDTH;
-use moving_parts::front;
+use moving_parts::{front, prerender};
 
 use std::io::{self, Write};
 use std::path::Path;
 use std::process::ExitCode;
 
 const USAGE: &str = "\
-    usage: native digests | bench | posters DIR | front DIR | tell LINK | break LINK [FAULT]…\n\
-    | pages|short-pages INDEX DIR [URL [REPOSITORY]] | article SLUG DIR\n\
-    | read KIND FILE [ROLE=OPTION]… | recognise FILE | search QUERY | lessons DIR \
-    | check [FILE]…\n\
+    usage: native digests | bench | site DIR [URL [REPOSITORY]] | tell LINK\n\
+    | break LINK [FAULT]… | read KIND FILE [ROLE=OPTION]… | recognise FILE\n\
+    | search QUERY | check [FILE]…\n\
     | questions FILE [NAME]…\n\
     | draw LINK WIDTHxHEIGHT[xTEXT] [stage|diagram|lanes] [PARTS]\n\
     | animate LINK [WIDTH]\n\
@@ -67,7 +61,6 @@ fn run(words: &[&str]) -> io::Result<ExitCode> {
         ["read", kind, file, choices @ ..] => return Ok(pastes::read(kind, file, choices)),
         ["recognise", file] => return Ok(pastes::recognise(file)),
         ["digests"] => print_digests()?,
-        ["lessons", dir] => lessons::write(Path::new(dir))?,
         ["check", files @ ..] => lessons::check(files)?,
         ["questions", file, names @ ..] => explore::review(file, names)?,
         ["bench"] => bench::run(),
@@ -85,22 +78,12 @@ fn run(words: &[&str]) -> io::Result<ExitCode> {
         }
         ["steps", name, size, folder] => pictures::steps(name, size, folder)?,
         ["slides", slug, folder] => slides::review(slug, folder)?,
-        [command @ ("pages" | "short-pages"), index, dir, addresses @ ..] => {
+        ["site", dir, addresses @ ..] => {
             let url = addresses.first().copied().unwrap_or_default();
             let repository = addresses.get(1).copied().unwrap_or_default();
-            let stills = if *command == "pages" { Stills::Drawn } else { Stills::LeftOut };
-            pages::write(
-                Path::new(index),
-                Path::new(dir),
-                pages::Addresses { url, repository },
-                stills,
-            )
-            .map_err(in_file(&format!("{index} to {dir}")))?;
+            write_site(Path::new(dir), pages::Addresses { url, repository })?;
         }
         ["search", query] => print_found(query)?,
-        ["article", slug, dir] => pages::refresh(slug, Path::new(dir)).map_err(in_file(dir))?,
-        ["front", dir] => write_front(Path::new(dir))?,
-        ["posters", dir] => posters::write(Path::new(dir)).map_err(in_file(dir))?,
         _ => return Err(io::Error::other(USAGE)),
     }
     Ok(ExitCode::SUCCESS)
@@ -138,14 +121,26 @@ fn print_found(query: &str) -> io::Result<()> {
     Ok(())
 }
 
-fn write_front(dir: &Path) -> io::Result<()> {
-    let files = [
-        ("search.txt", front::index::write()?),
-        ("courses.txt", front::courses::write()?),
-        ("revise.txt", front::recaps::write()),
-    ];
-    let in_dir = |error| io::Error::other(format!("{}: {error}", dir.display()));
-    files.iter().try_for_each(|(name, text)| std::fs::write(dir.join(name), text)).map_err(in_dir)
+/// Writes all generated files of the site. No page is written if a text has a mistake.
+fn write_site(dir: &Path, addresses: pages::Addresses) -> io::Result<()> {
+    let mut mistakes = Vec::new();
+    for (name, make) in prerender::files() {
+        match make() {
+            Ok(text) if text.is_empty() => {}
+            Ok(text) => write_file(&dir.join(name), &text)?,
+            Err(mistake) => mistakes.push(mistake.to_string()),
+        }
+    }
+    fail_with(mistakes)?;
+    posters::write(dir)?;
+    pages::write(dir, addresses)
+}
+
+/// Also makes the file's folder.
+fn write_file(path: &Path, text: &str) -> io::Result<()> {
+    let folder = path.parent().unwrap_or(path);
+    let written = std::fs::create_dir_all(folder).and_then(|()| std::fs::write(path, text));
+    written.map_err(in_file(&path.to_string_lossy()))
 }
 
 /// Computes the digest of each link in the topics' files `tests/digests.txt`.

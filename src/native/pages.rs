@@ -3,15 +3,15 @@
 use explainer::Registration;
 use moving_parts::article::{self, Pictures, Stills};
 use moving_parts::explainers::{REGISTRY, TOPICS};
-use moving_parts::front::courses;
 use moving_parts::front::page::{self as front_page, checked};
-use moving_parts::markup::address::{self, CHECKED, FRONT, MARKS};
+use moving_parts::markup::address::{self, CHECKED, FRONT};
 use moving_parts::markup::escaped;
+use moving_parts::prerender;
 use std::fmt::Write;
 use std::path::Path;
 use std::{fs, io};
 use teaching::lesson::Outline;
-use teaching::lesson::{archive, library};
+use teaching::lesson::{archive, library, repository};
 
 /// The page without content, which `embed.js` opens.
 const BARE: &str = "app.html";
@@ -45,18 +45,15 @@ pub struct Addresses<'a> {
     pub repository: &'a str,
 }
 
-/// Writes every page into `dir`. `index` is the built index.html, which is the template of all.
-pub fn write(
-    index: &Path,
-    dir: &Path,
-    Addresses { url, repository }: Addresses,
-    stills: Stills,
-) -> io::Result<()> {
-    let index = fs::read_to_string(index)?.replacen(NO_REPOSITORY, &repository_meta(repository), 1);
-    let site = Site { index: &index, dir, url, stills };
+/// Writes every page into `dir`. The repository's index.html is the template of all.
+pub fn write(dir: &Path, addresses: Addresses) -> io::Result<()> {
+    let Addresses { url, repository: source_url } = addresses;
+    let index = repository::read("index.html")?;
+    let index = index.replacen(NO_REPOSITORY, &repository_meta(source_url), 1);
+    let site = Site { index: &index, dir, url };
 
-    site.write_bare_page()?;
-    site.write_front_pages(repository)?;
+    fs::write(dir.join(BARE), page(&index, &HOME, url, None)?)?;
+    site.write_front_pages(source_url)?;
     if !url.is_empty() {
         fs::write(dir.join("sitemap.xml"), sitemap(url))?;
     }
@@ -81,28 +78,13 @@ struct Site<'a> {
     index: &'a str,
     dir: &'a Path,
     url: &'a str,
-    stills: Stills,
 }
 
 impl Site<'_> {
-    /// An embedded figure does not need the site's style sheet, so here its link is disabled. If
-    /// the page is no figure after all, `start.js` makes it a link again.
-    fn write_bare_page(&self) -> io::Result<()> {
-        let enabled = "<link rel=\"stylesheet\" href=\"site.css\"";
-        let disabled = "<meta name=\"site-style\" content=\"site.css\"";
-        let html = page(self.index, &HOME, self.url, None)?;
-        fs::write(self.dir.join(BARE), html.replacen(enabled, disabled, 1))
-    }
-
     /// The front page, and the page on how the models are checked.
     fn write_front_pages(&self, repository: &str) -> io::Result<()> {
-        let Site { index, dir, url, stills } = *self;
-        let courses = courses::write()?;
-        let courses = courses::read(&courses)
-            .ok_or_else(|| io::Error::other("the courses cannot be read back"))?;
-        let html = with_pictures(dir, stills, |pictures| {
-            front_page::write(&courses.ours, repository, pictures)
-        })?;
+        let Site { index, dir, url } = *self;
+        let html = with_pictures(dir, |pictures| prerender::page(FRONT, repository, pictures))??;
         let content = Content { name: FRONT, screen: "front", html };
         fs::write(dir.join(address::article(FRONT)), page(index, &HOME, url, Some(content))?)?;
 
@@ -127,9 +109,9 @@ impl Site<'_> {
     }
 
     fn write_article(&self, topic: &Registration) -> io::Result<()> {
-        let Site { index, dir, url, stills } = *self;
+        let Site { index, dir, url } = *self;
         let meta = topic.entry.meta;
-        for written in with_pictures(dir, stills, |pictures| article::write(topic, pictures))? {
+        for written in with_pictures(dir, |pictures| article::write(topic, pictures))? {
             let title = format!("{} · Moving Parts", written.title);
             let file = address::article(&written.name);
             let head = HeadMetadata {
@@ -183,35 +165,13 @@ fn learning_resource(page: &article::Page, question: &str, url: &str) -> String 
 }
 
 /// Returns what `write` makes, and saves its pictures.
-fn with_pictures<T>(
-    dir: &Path,
-    stills: Stills,
-    write: impl FnOnce(&mut Pictures) -> T,
-) -> io::Result<T> {
-    let mut pictures = Pictures { stills, files: Vec::new() };
+fn with_pictures<T>(dir: &Path, write: impl FnOnce(&mut Pictures) -> T) -> io::Result<T> {
+    let mut pictures = Pictures { stills: Stills::Drawn, files: Vec::new() };
     let html = write(&mut pictures);
     for (name, picture) in pictures.files {
-        let file = dir.join(name);
-        fs::create_dir_all(file.parent().unwrap_or(dir))?;
-        fs::write(file, picture)?;
+        super::write_file(&dir.join(name), &picture)?;
     }
     Ok(html)
-}
-
-/// Replaces one topic's article in a finished build.
-pub fn refresh(slug: &str, dir: &Path) -> io::Result<()> {
-    let topic = TOPICS.iter().find(|topic| topic.entry.meta.slug == slug);
-    let topic = topic.ok_or_else(|| io::Error::other(format!("“{slug}” is not a topic")))?;
-    let stills = if dir.join("stills").exists() { Stills::Drawn } else { Stills::LeftOut };
-    let main_way = fs::read_to_string(dir.join(address::article(slug)))?;
-    for written in with_pictures(dir, stills, |pictures| article::write(topic, pictures))? {
-        let file = dir.join(address::article(&written.name));
-        // A chapter that has just become a deeper one has no page yet, and copies the main one.
-        let [old, new] = [slug, &written.name].map(|name| format!("data-page=\"{name}\""));
-        let page = fs::read_to_string(&file).unwrap_or_else(|_| main_way.replacen(&old, &new, 1));
-        fs::write(file, replace_between(&page, MARKS[0], "\n</body>", &written.html)?)?;
-    }
-    Ok(())
 }
 
 /// A sitemap must have full addresses.
@@ -306,7 +266,7 @@ fn head(words: &HeadMetadata, url: &str) -> String {
     for entry in REGISTRY.iter() {
         let slug = entry.meta.slug;
         let _ = writeln!(out, "<meta name=\"lessons-{slug}\" content=\"lessons/{slug}.txt\">");
-        if library::archive_folder(slug).exists() {
+        if repository::exists(&library::archive_folder(slug)) {
             let file = archive::site_file(slug);
             let _ = writeln!(out, "<meta name=\"archive-{slug}\" content=\"lessons/{file}\">");
         }

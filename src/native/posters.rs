@@ -4,20 +4,16 @@ use draw::theme::Theme;
 use moving_parts::explainers::REGISTRY;
 use moving_parts::previews as card;
 use moving_parts::thumbnails::with_fewer_dots;
+use std::io;
 use std::path::Path;
 
-use std::{fs, io};
-
-/// Writes two pictures for each explainer: `DIR/<slug>-light.svg` and `DIR/<slug>-dark.svg`.
+/// Writes two pictures for each topic into `DIR/posters/`: `SLUG-light.svg` and `SLUG-dark.svg`.
 pub fn write(dir: &Path) -> io::Result<()> {
-    fs::create_dir_all(dir)?;
     for entry in REGISTRY {
         for (theme, name) in [(Theme::Light, "light"), (Theme::Dark, "dark")] {
             let poster = card::poster(entry, theme, (640.0, 420.0), with_fewer_dots);
-            fs::write(
-                dir.join(format!("{}-{name}.svg", entry.meta.slug)),
-                with_whole_pixels(&poster),
-            )?;
+            let file = dir.join(format!("posters/{}-{name}.svg", entry.meta.slug));
+            super::write_file(&file, &with_whole_pixels(&poster))?;
         }
     }
     Ok(())

@@ -28,10 +28,9 @@ fn unusable_input_fails_with_its_cause() {
         ("thumbnail #/quorum 0,0,90,90 nosuch", "not a layer"),
         ("steps nosuch 800x500 target", "not a topic"),
         ("steps quorum/nosuch 800x500 target", "not a lesson"),
-        ("article nosuch target", "not a topic"),
         ("check nosuch.md", "nosuch.md"),
         ("check tests/samples/moodle-submissions.zip", "scan.pdf"),
-        ("lessons Cargo.toml", "Cargo.toml"),
+        ("site Cargo.toml", "Cargo.toml"),
         ("search qqqqzzzz", "nothing matches"),
     ] {
         let error = run(&command.split(' ').collect::<Vec<_>>()).expect_err(command).to_string();

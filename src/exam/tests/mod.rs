@@ -3,7 +3,6 @@
 mod accounts;
 mod archives;
 mod quizzes;
-#[cfg(not(headline_only))]
 mod releases;
 
 use super::class::{Class, Submission, homeworks};

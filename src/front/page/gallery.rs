@@ -2,11 +2,9 @@
 //! called a *shelf*.
 
 use super::section;
-use crate::article::{Pictures, svg_in_both_themes};
 use crate::explainers::TOPICS;
 use crate::markup::address::{self, ALL_TOPICS};
 use crate::markup::{Html, div, link, tag, thumbnail};
-use crate::thumbnails;
 use explainer::Meta;
 use explainer::listing::Category;
 use std::collections::BTreeMap;
@@ -19,13 +17,7 @@ pub fn categories() -> BTreeMap<Category, Vec<&'static Meta>> {
     categories
 }
 
-pub fn write(pictures: &mut Pictures) -> Html {
-    for topic in TOPICS {
-        let (sheet, _) = thumbnails::of_topic(topic.entry, topic.listing.thumbnail);
-        pictures
-            .files
-            .push((address::topic_thumbnail(topic.entry.meta.slug), svg_in_both_themes(&sheet)));
-    }
+pub fn write() -> Html {
     let shelf = |(category, topics): (Category, Vec<&Meta>)| {
         let head = tag("div")
             .child(tag("h3").text(category.title()))

@@ -1,5 +1,5 @@
-//! Writes the front page as HTML. Only the build runs this; in the browser, `web::screens::front`
-//! then replaces its still pictures with running figures.
+//! Writes the front page as HTML. `web::screens::front` then replaces its still pictures with
+//! running figures.
 //!
 //! Elements with the class `needs-program` are hidden where WebAssembly cannot run. Strings such as
 //! `M4 6h16…` are the SVG paths of icons.
@@ -35,8 +35,7 @@ const MENU: &str = "M4 6h16M4 12h16M4 18h16";
 /// The lesson with which teachers try presenting.
 const SAMPLE_LESSON: &str = "#/hash-ring?lesson=modulo.1";
 
-/// The page between its `address::MARKS`. Its stills and the topics' thumbnails go to `pictures`.
-/// `repository` may be empty.
+/// The page between its `address::MARKS`. Its stills go to `pictures`. `repository` may be empty.
 pub fn write(courses: &[OurCourse], repository: &str, pictures: &mut Pictures) -> String {
     let about = format!(
         "Our {} put the lessons in order, and remember where you stopped.",
@@ -44,7 +43,7 @@ pub fn write(courses: &[OurCourse], repository: &str, pictures: &mut Pictures) -
     );
     let main = main_of(FRONT).children([
         first_screen::write(courses.first(), pictures),
-        gallery::write(pictures),
+        gallery::write(),
         section(COURSES, "Or follow a path", &about).child(paths(
             courses,
             &Progress::default(),

@@ -6,6 +6,8 @@
 //! screens are built from components.
 
 mod checking;
+#[cfg(feature = "development")]
+mod development;
 mod hooks;
 mod modules;
 mod opening;

@@ -126,7 +126,8 @@ pub fn bind_local_links(root: &Bound) {
 }
 
 /// Loads the images that name their file in `data-src` or `data-srcset`, as the images in the
-/// single-file edition do. Skips the placeholders of an article's figures, which that file lacks.
+/// single file and the development build do. Skips the placeholders of an article's figures, which
+/// both lack.
 pub fn load_pictures(root: &Bound) {
     let frame = handle::FRAME.selector();
     for (packed, attribute) in [("data-src", "src"), ("data-srcset", "srcset")] {
@@ -143,9 +144,10 @@ pub fn svg_address(svg: &str) -> String {
 }
 
 /// Calls `show` with the address of one of the site's pictures: at once, or when the single file
-/// has unpacked it.
+/// has unpacked it or the development build has drawn it.
 fn locate_picture(file: String, show: impl FnOnce(String) + 'static) {
-    if !is_single_file() {
+    let is_on_server = !is_single_file() && !cfg!(feature = "development");
+    if is_on_server {
         return show(file);
     }
     let text = browser::text_of(&file);
