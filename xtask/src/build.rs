@@ -12,11 +12,8 @@ pub struct Build {
     #[clap(long, default_value = "dist")]
     out: PathBuf,
     /// Build as `serve` does: much sooner, but with much larger files
-    #[clap(long)]
+    #[clap(long, conflicts_with_all = ["url", "repository", "single_file"])]
     dev: bool,
-    /// With --dev: build only the topics of the front page, which is sooner still
-    #[clap(long, requires = "dev")]
-    headline: bool,
     #[clap(flatten)]
     addresses: site::Addresses,
     /// Also build moving-parts.html, a single file that contains the whole app and opens from a
@@ -30,12 +27,10 @@ pub struct Build {
 
 impl Build {
     pub fn run(self) -> Result<()> {
-        let Build { out, dev, headline, addresses, single_file, limits } = self;
+        let Build { out, dev, addresses, single_file, limits } = self;
         let profile = if dev { site::Profile::Quick } else { site::Profile::Release };
-        let without_url = addresses.url.is_empty();
-        let topics = if headline { site::Topics::Headline } else { site::Topics::All };
-        let options =
-            site::Options { topics, addresses, single_file, ..site::Options::new(profile) };
+        let without_url = !dev && addresses.url.is_empty();
+        let options = site::Options { addresses, single_file, ..site::Options::new(profile) };
         let (built, report) = site::build(&options, &out)?;
         if !dev {
             println!("\n{}\nThe files are in {}", report.table(), out.display());

@@ -12,7 +12,8 @@ use crate::licences;
 use crate::linker::APP;
 use crate::linker::plan::{EXTRAS, FIGURE};
 use crate::notices::NOT_FOUND;
-use crate::site::{Files, Site, Topics, WORKER};
+use crate::site::{Files, Site, WORKER};
+use crate::sizes::HEADLINES;
 
 pub const NAME: &str = "files.json";
 
@@ -115,9 +116,7 @@ fn purpose<'a>(name: &str, slugs: &[&'a str]) -> (Role, Option<&'a str>) {
 fn is_for_front_page(name: &str, topic: Option<&str>) -> bool {
     match topic {
         None => FRONT_PAGE.iter().any(|start| name.starts_with(start)),
-        Some(slug) if name == format!("thumbnails/{slug}.svg") => {
-            Topics::Headline.slugs().contains(&slug)
-        }
+        Some(slug) if name == format!("thumbnails/{slug}.svg") => HEADLINES.contains(&slug),
         Some(_) => name.starts_with("front/"),
     }
 }

@@ -3,6 +3,7 @@
 mod bench;
 mod build;
 mod commands;
+mod development;
 mod file_list;
 mod glue;
 mod hashing;
@@ -20,6 +21,7 @@ mod sheet;
 mod single;
 mod site;
 mod sizes;
+mod sources;
 mod stopwatch;
 mod testing;
 mod toolchain;
@@ -83,6 +85,9 @@ enum Command {
 }
 
 fn main() -> ExitCode {
+    if testing::lint::is_compiler_wrapper() {
+        return testing::lint::wrap_compiler();
+    }
     match run(Command::parse()) {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
@@ -121,9 +126,7 @@ fn run(command: Command) -> Result<()> {
             run_browser_tool(&arguments)
         }
         Command::Figures { shared: true } => {
-            let options = site::Options::new(site::Profile::Release);
-            let app =
-                modules::compile(options.topics.package(), options.profile, &options.progress)?;
+            let app = modules::split(&progress::Progress::PrintedByCargo)?;
             print!("{}", sizes::by_function(app.shared_functions()));
             Ok(())
         }

@@ -2,8 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::fs;
-use std::path::PathBuf;
-use std::process::Command;
+use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, anyhow, ensure};
 use wasm_bindgen_cli_support::Bindgen;
@@ -14,6 +13,10 @@ use crate::linker::{APP, Program, write};
 use crate::progress::Progress;
 use crate::site::{Files, Profile};
 use crate::{glue, toolchain};
+
+pub const PACKAGE: &str = "moving-parts";
+/// The line of wasm-bindgen's script after which the app is instantiated, but has not started.
+pub const LOADED: &str = "await __wbg_load(await module_or_path, imports);\n";
 
 /// The script that loads the modules. `app.js` imports it.
 pub const LINK: &str = "loader.js";
@@ -27,30 +30,47 @@ pub type Modules = BTreeMap<String, Vec<String>>;
 pub struct App {
     program: Program,
     modules: ModuleChunks,
-    profile: Profile,
     /// The script of wasm-bindgen.
     script: String,
 }
 
-/// The file that the compiler makes of a package.
-pub fn compiled_file(package: &str, profile: Profile) -> PathBuf {
-    let folder =
-        toolchain::metadata().target_directory.join(toolchain::TARGET).join(profile.name());
-    folder.join(package.replace('-', "_")).with_extension("wasm").into()
+/// The arguments of `cargo` that select the app's library for the page.
+pub fn library(profile: Profile) -> [&'static str; 7] {
+    ["--profile", profile.name(), "--package", PACKAGE, "--lib", "--target", toolchain::TARGET]
 }
 
-/// The arguments of `cargo build` that make this file.
-pub fn library(package: &str, profile: Profile) -> [&str; 7] {
-    ["--profile", profile.name(), "--package", package, "--lib", "--target", toolchain::TARGET]
+/// The arguments of `cargo` that compile the app.
+pub fn compile_command(profile: Profile) -> Vec<&'static str> {
+    let mut arguments = match profile {
+        // As only a `cdylib`, the app is not also written as an archive for other crates.
+        Profile::Quick => vec!["rustc", "--features=development", "--crate-type=cdylib"],
+        Profile::Release => vec!["build"],
+    };
+    arguments.extend(library(profile));
+    arguments
 }
 
-/// Compiles the package, cuts it into chunks with `wasm_split`, runs wasm-bindgen on the main
-/// chunk, and reads all chunks for our linker.
-pub fn compile(package: &str, profile: Profile, progress: &Progress) -> Result<App> {
+/// Compiles the app, and returns the path of its module.
+pub fn compile(profile: Profile, progress: &Progress) -> Result<PathBuf> {
     toolchain::ensure_wasm_target()?;
-    progress.cargo_build(Command::new("cargo"), &library(package, profile))?;
-    let whole = compiled_file(package, profile);
-    let out = &whole.with_file_name("chunks").join(package);
+    progress.cargo(&compile_command(profile))?;
+    let folder = toolchain::metadata().target_directory.join(toolchain::TARGET);
+    Ok(folder.join(profile.name()).join("moving_parts.wasm").into())
+}
+
+/// Runs wasm-bindgen, which writes `app.js` and `app_bg.wasm` into `out`.
+pub fn bind(module: &Path, out: &Path) -> Result<()> {
+    // `loader.js` and the other modules use what the compiler's linker has exported.
+    let mut bindgen = Bindgen::new();
+    bindgen.input_path(module).out_name("app").keep_lld_exports(true).typescript(false);
+    bindgen.omit_default_module_path(false).web(true)?.generate(out).context("wasm-bindgen failed")
+}
+
+/// Compiles a release, cuts it into chunks with `wasm_split`, runs wasm-bindgen on the main chunk,
+/// and reads all chunks for our linker.
+pub fn split(progress: &Progress) -> Result<App> {
+    let whole = compile(Profile::Release, progress)?;
+    let out = &whole.with_file_name("chunks");
     let whole = fs::read(&whole).with_context(|| format!("could not read {}", whole.display()))?;
 
     if out.exists() {
@@ -66,16 +86,7 @@ pub fn compile(package: &str, profile: Profile, progress: &Progress) -> Result<A
     options.main_module = "./app.js";
     let split = wasm_split_cli_support::transform(options)
         .map_err(|why| anyhow!("could not split the module: {why:?}"))?;
-
-    // The other modules use functions that the linker has exported from the main module, so these
-    // exports are kept.
-    let mut bindgen = Bindgen::new();
-    bindgen.input_path(&main).out_name("app").keep_lld_exports(true).typescript(false);
-    bindgen
-        .omit_default_module_path(false)
-        .web(true)?
-        .generate(out)
-        .context("wasm-bindgen failed")?;
+    bind(&main, out)?;
 
     let read = |name: &str| {
         fs::read(out.join(format!("{name}.wasm"))).with_context(|| format!("could not read {name}"))
@@ -89,13 +100,26 @@ pub fn compile(package: &str, profile: Profile, progress: &Progress) -> Result<A
         }
         modules.insert(module, names.into_iter().collect());
     }
+    ensure_not_merged(&chunks)?;
     let script = connect(&fs::read_to_string(out.join("app.js"))?)?;
-    Ok(App {
-        program: Program::read(&whole, read(APP)?, &chunks, profile)?,
-        modules,
-        profile,
-        script,
-    })
+    Ok(App { program: Program::read(&whole, read(APP)?, &chunks)?, modules, script })
+}
+
+/// The linker's plan takes a module's chunks for exactly the code that it needs. Merged chunks
+/// would still link, but every figure would download code of other modules. Without merging, most
+/// shared chunks are tiny.
+fn ensure_not_merged(chunks: &BTreeMap<String, Vec<u8>>) -> Result<()> {
+    /// From version 0.2.5 on, `wasm_split` by default avoids a request for less than this.
+    const SMALL_BYTES: usize = 16 * 1024;
+    let shared: Vec<_> = chunks.iter().filter(|(name, _)| name.starts_with("chunk_")).collect();
+    let small = shared.iter().filter(|(_, chunk)| chunk.len() < SMALL_BYTES).count();
+    ensure!(
+        2 * small > shared.len(),
+        "only {small} of {} shared chunks are small, so wasm_split has probably merged them; set \
+         its option `cost_model` to `CostModel::DisableMerging` in xtask/src/modules.rs",
+        shared.len()
+    );
+    Ok(())
 }
 
 impl App {
@@ -133,11 +157,9 @@ impl App {
     }
 
     fn files(&self, plan: &[File], modules: &Modules) -> Result<Files> {
-        let mut files = write::modules(&self.program, plan, self.profile)?;
+        let mut files = write::modules(&self.program, plan)?;
         let mut script = self.script.clone();
-        if self.profile != Profile::Quick
-            && let Some(main) = files.get_mut(&format!("{APP}.wasm"))
-        {
+        if let Some(main) = files.get_mut(&format!("{APP}.wasm")) {
             (script, *main) = glue::shorten(&script, main)?;
         }
         files.insert("app.js".into(), script.into());
@@ -156,9 +178,8 @@ fn connect(script: &str) -> Result<String> {
     };
     let mut script: String =
         script.lines().filter(|line| !is_repeated(line)).flat_map(|line| [line, "\n"]).collect();
-    let loaded = "await __wbg_load(await module_or_path, imports);\n";
     for (old, new) in [
-        (loaded, format!("{loaded}    import1.begin(instance.exports);\n")),
+        (LOADED, format!("{LOADED}    import1.begin(instance.exports);\n")),
         // Here `./loader.js` is the name of an import, not an address. It is written in two pieces,
         // so that it stays the same when the file gets a new name.
         (&format!("\"./{LINK}\":"), "[\"./loader\" + \".js\"]:".into()),
@@ -176,19 +197,13 @@ fn connect(script: &str) -> Result<String> {
 mod tests {
     use super::*;
 
-    /// `serve` and `build --dev` get other output from the compiler, `wasm_split` and wasm-bindgen
-    /// than a release build does. The whole app would take minutes to compile, so this links a
-    /// small sample.
     #[test]
-    fn a_quick_build_links() {
-        let files = compile("split-sample", Profile::Quick, &Progress::PrintedByCargo)
-            .unwrap()
-            .whole()
-            .unwrap();
-        wasmparser::validate(&files["app_bg.wasm"]).unwrap();
-        assert!(
-            String::from_utf8_lossy(&files[LINK])
-                .contains("export const __wasm_split_load_later =")
-        );
+    fn merged_chunks_are_refused() {
+        let chunks = |sizes: [usize; 3]| {
+            let names = ["chunk_1", "chunk_2", "chunk_3"].map(String::from);
+            names.into_iter().zip(sizes.map(|size| vec![0; size])).collect()
+        };
+        assert!(ensure_not_merged(&chunks([900, 2_000, 80_000])).is_ok());
+        assert!(ensure_not_merged(&chunks([900, 30_000, 80_000])).is_err());
     }
 }

@@ -34,9 +34,10 @@ impl Count {
 }
 
 impl Progress {
-    /// Runs `cargo build` with these arguments.
-    pub fn cargo_build(&self, mut cargo: Command, arguments: &[&str]) -> Result<()> {
-        cargo.arg("build").args(arguments);
+    /// Runs Cargo with these arguments, which begin with `build` or `rustc`.
+    pub fn cargo(&self, arguments: &[&str]) -> Result<()> {
+        let mut cargo = Command::new("cargo");
+        cargo.args(arguments);
         let status = match self {
             Progress::PrintedByCargo => cargo.status().context("could not start cargo")?,
             Progress::Counted(count) => {
@@ -90,8 +91,8 @@ mod tests {
     #[test]
     fn a_count_ends_with_all_crates_done() {
         let count = Arc::new(Count::default());
-        let build = ["--profile", "xtask", "--package", "static-server"];
-        Progress::Counted(count.clone()).cargo_build(Command::new("cargo"), &build).unwrap();
+        let build = ["build", "--profile", "xtask", "--package", "static-server"];
+        Progress::Counted(count.clone()).cargo(&build).unwrap();
         assert_eq!(count.done_of_all(), (1, 1), "the server has no dependencies");
     }
 }

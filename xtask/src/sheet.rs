@@ -9,7 +9,6 @@ use std::process::{Command, Stdio};
 use anyhow::{Result, ensure};
 
 use crate::commands::git;
-use crate::site::Topics;
 use crate::toolchain;
 
 #[derive(clap::Parser)]
@@ -37,7 +36,7 @@ const QUESTION_TESTS: &str = "no_control_of_a_question";
 
 impl Sheet {
     pub fn run(self) -> Result<()> {
-        let known = Topics::All.slugs();
+        let known = crate::toolchain::topics();
         if let Some(unknown) = self.topics.iter().find(|topic| !known.contains(&topic.as_str())) {
             anyhow::bail!("there is no topic “{unknown}”: there are {}", known.join(", "));
         }

@@ -7,17 +7,17 @@ use std::process::Command;
 use std::thread;
 
 use anyhow::{Context, Result, anyhow, bail, ensure};
-use cargo_metadata::camino::Utf8PathBuf;
 
 use crate::packer::Packer;
 use crate::progress::Progress;
 use crate::{
-    commands, file_list, glue, hashing, licences, modules, notices, single, sizes, toolchain,
+    commands, development, file_list, glue, hashing, licences, modules, notices, single, sizes,
+    toolchain,
 };
 
 #[derive(Clone, Copy, PartialEq)]
 pub enum Profile {
-    /// Compiles soon, and makes large files.
+    /// The development build, which compiles soon and makes large files.
     Quick,
     Release,
 }
@@ -32,47 +32,10 @@ impl Profile {
     }
 }
 
-/// Which topics a build has.
-#[derive(Clone, Copy, PartialEq)]
-pub enum Topics {
-    /// Those of `xtask/headline/Cargo.toml`.
-    Headline,
-    All,
-}
-
-impl Topics {
-    pub fn package(self) -> &'static str {
-        match self {
-            Topics::Headline => "headline",
-            Topics::All => "moving-parts",
-        }
-    }
-
-    /// The names of the topics in links.
-    pub fn slugs(self) -> Vec<&'static str> {
-        let metadata = toolchain::metadata();
-        let packages = metadata.packages.iter().filter(|package| package.name == self.package());
-        let is_topic =
-            |path: &Utf8PathBuf| path.starts_with(metadata.workspace_root.join("topics"));
-        let topics = packages
-            .flat_map(|package| &package.dependencies)
-            .filter(|dependency| dependency.path.as_ref().is_some_and(is_topic));
-        topics.map(|topic| topic.name.as_str()).collect()
-    }
-
-    /// The arguments of `cargo` that select the program `src/native`. With the profile of the build
-    /// tool, it compiles in a tenth of the time.
-    fn native_program(self) -> [&'static str; 6] {
-        let program = if self == Topics::All { "native" } else { "headline-native" };
-        ["--profile", "xtask", "--package", self.package(), "--bin", program]
-    }
-}
-
 /// The options of a build.
 #[derive(Clone)]
 pub struct Options {
     pub profile: Profile,
-    pub topics: Topics,
     pub addresses: Addresses,
     /// Whether to build the single file as well.
     pub single_file: bool,
@@ -87,7 +50,6 @@ impl Options {
     pub fn new(profile: Profile) -> Options {
         Options {
             profile,
-            topics: Topics::All,
             addresses: Addresses::default(),
             single_file: false,
             works_offline: profile == Profile::Release,
@@ -124,6 +86,9 @@ fn address(text: &str) -> std::result::Result<String, String> {
     }
     Ok(format!("{}/", text.trim_end_matches('/')))
 }
+
+/// The page without content, which `embed.js` opens.
+pub const BARE_PAGE: &str = "app.html";
 
 /// The style sheet of every page.
 pub const STYLE: &str = "style.css";
@@ -189,16 +154,27 @@ pub struct Site {
 /// report is empty unless it is a release build.
 pub fn build(options: &Options, out: &Path) -> Result<(Site, sizes::Report)> {
     ensure_replaceable(out)?;
+    let (site, report) = match options.profile {
+        Profile::Quick => {
+            let files = completed(development::files(&options.progress)?, options)?;
+            (Site { files, ..Site::default() }, sizes::Report::default())
+        }
+        Profile::Release => release(options)?,
+    };
+    write(&site, out)?;
+    Ok((site, report))
+}
+
+fn release(options: &Options) -> Result<(Site, sizes::Report)> {
     // Most of the app is compiled on a single core, so the pages are written on another one in the
     // meantime.
     let (app, pages) = thread::scope(|scope| {
         let pages = scope.spawn(|| pages(options));
-        let app = modules::compile(options.topics.package(), options.profile, &options.progress);
-        (app, pages.join())
+        (modules::split(&options.progress), pages.join())
     });
     let app = app?;
     let pages = pages.map_err(|_| anyhow!("writing the pages panicked"))??;
-    let (site, report) = thread::scope(|scope| {
+    thread::scope(|scope| {
         let single_file =
             options.single_file.then(|| scope.spawn(|| single_file(&app, &pages, options)));
         let (mut site, report) = assemble(&app, pages.clone(), options)?;
@@ -206,19 +182,28 @@ pub fn build(options: &Options, out: &Path) -> Result<(Site, sizes::Report)> {
             let file = file.join().map_err(|_| anyhow!("making the single file panicked"))??;
             site.files.insert(single::NAME.into(), file.into_bytes());
         }
-        anyhow::Ok((site, report))
-    })?;
-    write(&site, out)?;
-    Ok((site, report))
+        Ok((site, report))
+    })
 }
 
-/// All files besides the compiled app: pages, posters and assets.
+/// All files of a release besides the compiled app: pages, posters and assets.
 fn pages(options: &Options) -> Result<Files> {
-    let mut files = assets_and_generated_files(options)?;
+    let mut files = completed(assets_and_generated_files(options)?, options)?;
+    files.insert(licences::NAME.into(), licences::text()?.into_bytes());
+    for name in MINIFIED {
+        let file = files.get_mut(name).with_context(|| format!("there is no {name}"))?;
+        *file = glue::without_comments(std::str::from_utf8(file)?)?.into_bytes();
+    }
+    Ok(files)
+}
+
+/// The steps that both kinds of build take with their pages and assets.
+fn completed(mut files: Files, options: &Options) -> Result<Files> {
     for (name, page) in files.iter().filter(|(name, _)| name.ends_with(".html")) {
         ensure_nothing_inline(name, &String::from_utf8_lossy(page))?;
     }
     join_style_sheets(&mut files)?;
+    disable_site_style(files.get_mut(BARE_PAGE).context("there is no bare page")?);
 
     // `embed.js` gets the code of `page-theme.js`, which it imports. A block keeps that file's
     // names out of the host's page.
@@ -227,60 +212,47 @@ fn pages(options: &Options) -> Result<Files> {
     files.insert("embed.js".into(), format!("{{\n{embed}}}\n").into_bytes());
 
     files.extend(notices::pages(&options.addresses.url));
-    // Finding the licences may download every library of the workspace, for which a quick build
-    // should not wait.
-    let licences = match options.profile {
-        Profile::Release => licences::text()?,
-        Profile::Quick => "A release has the notices.".into(),
-    };
-    files.insert(licences::NAME.into(), licences.into_bytes());
     if !options.works_offline {
         files.insert(WORKER.into(), include_str!("no_service_worker.js").into());
-    }
-
-    if options.profile == Profile::Release {
-        for name in MINIFIED {
-            let file = files.get_mut(name).with_context(|| format!("there is no {name}"))?;
-            *file = glue::without_comments(std::str::from_utf8(file)?)?.into_bytes();
-        }
     }
     Ok(files)
 }
 
 /// The files of `assets/`, and the lessons, posters and HTML pages that `native` writes.
 fn assets_and_generated_files(options: &Options) -> Result<Files> {
-    let profile = options.profile;
     let target: PathBuf = toolchain::metadata().target_directory.clone().into();
     // The files are prepared in target/, where a half-written folder can be neither served nor
     // committed.
-    let staging = target.join(format!("site-{}", profile.name()));
+    let staging = target.join("site-release");
     if staging.exists() {
         fs::remove_dir_all(&staging)
             .with_context(|| format!("could not empty {}", staging.display()))?;
     }
     copy_tree(Path::new("assets"), &staging)?;
-    let topics = options.topics;
-    let folder = staging.display().to_string();
-    if options.native.is_none() {
-        options.progress.cargo_build(Command::new("cargo"), &topics.native_program())?;
-    }
-    let run = |arguments: &[&str]| match &options.native {
-        Some(program) => commands::run(Command::new(program).args(arguments)),
-        None => native(topics, arguments),
+
+    let mut native = match &options.native {
+        Some(program) => Command::new(program),
+        None => {
+            // With the profile of the build tool, it compiles in a tenth of the time.
+            let program = ["--profile", "xtask", "--package", modules::PACKAGE, "--bin", "native"];
+            options.progress.cargo(&[&["build"], &program[..]].concat())?;
+            let mut cargo = Command::new("cargo");
+            cargo.args(["run", "--quiet"]).args(program).arg("--");
+            cargo
+        }
     };
-    run(&["lessons", &format!("{folder}/lessons")])?;
-    run(&["posters", &format!("{folder}/posters")])?;
-    run(&["front", &folder])?;
-    let pages = if profile == Profile::Release { "pages" } else { "short-pages" };
-    run(&[
-        pages,
-        "index.html",
-        &folder,
-        &options.addresses.url,
-        options.addresses.repository.trim_end_matches('/'),
-    ])?;
+    let Addresses { url, repository } = &options.addresses;
+    commands::run(native.arg("site").arg(&staging).args([url, repository.trim_end_matches('/')]))?;
 
     read_tree(&staging)
+}
+
+/// An embedded figure does not need the site's style sheet. If the page is no figure after all,
+/// `start.js` makes it a link again.
+fn disable_site_style(page: &mut Vec<u8>) {
+    let enabled = format!("<link rel=\"stylesheet\" href=\"{SITE_STYLE}\"");
+    let disabled = format!("<meta name=\"site-style\" content=\"{SITE_STYLE}\"");
+    *page = String::from_utf8_lossy(page).replacen(&enabled, &disabled, 1).into_bytes();
 }
 
 fn join_style_sheets(files: &mut Files) -> Result<()> {
@@ -300,44 +272,16 @@ fn join_style_sheets(files: &mut Files) -> Result<()> {
     Ok(())
 }
 
-/// Puts the current lessons, and the articles of the `changed` topics, into a finished build,
-/// without compiling. The files keep their names, so this is only for a server that lets nothing be
-/// cached.
-pub fn refresh_lessons(out: &Path, changed: &BTreeSet<&str>) -> Result<()> {
-    let staging = toolchain::metadata().target_directory.join("site-lessons");
-    native(Topics::All, &["lessons", staging.as_str()])?;
-    let fresh = read_tree(staging.as_std_path())?;
-    let served = out.join("lessons");
-    for name in read_tree(&served)?.keys() {
-        if let Some(text) = fresh.get(&hashing::without_hash(name)) {
-            fs::write(served.join(name), text)
-                .with_context(|| format!("could not write {name}"))?;
-        }
-    }
-    changed
-        .iter()
-        .try_for_each(|slug| native(Topics::All, &["article", slug, &out.to_string_lossy()]))
-}
-
 /// Adds the compiled app to the files from `pages`.
 fn assemble(
     app: &modules::App,
     mut files: Files,
     options: &Options,
 ) -> Result<(Site, sizes::Report)> {
-    let (program, modules) = if options.profile == Profile::Release {
-        app.in_modules()?
-    } else {
-        (app.whole()?, modules::Modules::new())
-    };
+    let (program, modules) = app.in_modules()?;
     files.extend(program);
     let page_digests = file_list::page_digests(&files);
     let mut site = hashing::with_hashed_names(files, &modules)?;
-    if options.profile == Profile::Quick {
-        // Share asks for this file, and shows no size for a figure that it does not list.
-        site.files.insert(sizes::FIGURES.into(), Vec::new());
-        return Ok((site, sizes::Report::default()));
-    }
     site.files.extend(single::empty_pages(&site.files, &options.addresses)?);
     let packer = Packer::compile()?;
     let mut gzip =
@@ -348,7 +292,7 @@ fn assemble(
     let figures = Files::from([(sizes::FIGURES.into(), report.for_share_dialog().into_bytes())]);
     gzip.extend(packer.gzip_sizes(&figures)?);
     site.files.extend(figures);
-    file_list::add(&mut site, &options.topics.slugs(), &page_digests, &gzip)?;
+    file_list::add(&mut site, &toolchain::topics(), &page_digests, &gzip)?;
     Ok((site, report))
 }
 
@@ -369,8 +313,9 @@ fn ensure_replaceable(out: &Path) -> Result<()> {
     ensure!(out.is_dir(), "{} is not a folder; choose another one with --out", out.display());
     let mut entries =
         fs::read_dir(out).with_context(|| format!("could not read {}", out.display()))?;
-    let has_build =
+    let is_release =
         fs::read_to_string(out.join("index.html")).is_ok_and(|page| page.contains("app_bg-"));
+    let has_build = is_release || development::is_in(out);
     ensure!(
         has_build || entries.all(|entry| entry.is_ok_and(|it| it.file_name() == FINDER_FILE)),
         "{} holds files that are not a build of this app; choose an empty or new folder with --out",
@@ -396,19 +341,6 @@ fn ensure_nothing_inline(name: &str, page: &str) -> Result<()> {
             "{name} has `{mark}`, which its own security policy forbids: use {instead}"
         );
     }
-    Ok(())
-}
-
-/// Runs `src/native`, which writes posters, the front page's data and the articles.
-pub fn native(topics: Topics, arguments: &[&str]) -> Result<()> {
-    let mut cargo = Command::new("cargo");
-    let status = cargo
-        .args(["run", "--quiet"])
-        .args(topics.native_program())
-        .arg("--")
-        .args(arguments)
-        .status()?;
-    ensure!(status.success(), "`native {}` failed; its message is above", arguments[0]);
     Ok(())
 }
 

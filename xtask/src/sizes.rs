@@ -23,8 +23,8 @@ const LESSON: &str = "lesson";
 /// The module with the editor that a calculator's figure shows.
 const CALCULATOR: &str = "calculator";
 
-/// The topics of the post whose size is reported.
-const POST: [&str; 6] = ["hash-ring", "quorum", "kafka", "cache", "latency", "capacity"];
+/// The six topics of the front page's first screen. A post with all of them has its size reported.
+pub const HEADLINES: [&str; 6] = ["hash-ring", "quorum", "kafka", "cache", "latency", "capacity"];
 
 /// Prefixes of the files that the front page loads at once, but an embedded figure does not.
 const FRONT_PAGE_ONLY: [&str; 6] =
@@ -51,7 +51,7 @@ pub struct Report {
     shared: Size,
     /// What the editor adds to the figure of a calculator.
     editor: Size,
-    /// A post with a plain figure of each topic in `POST`.
+    /// A post with a plain figure of each topic in `HEADLINES`.
     post: Size,
     figures: Vec<Figure>,
     /// See `Program::float_printers`.
@@ -111,7 +111,7 @@ pub fn measure(site: &Site, gzip: &BTreeMap<String, usize>, packer: &Packer) -> 
         brotli: names.iter().filter_map(|name| sizes.get(name)).sum(),
         gzip: names.iter().filter_map(|name| gzip.get(*name)).sum(),
     };
-    let in_post = figures.iter().filter(|figure| POST.contains(&figure.slug.as_str()));
+    let in_post = figures.iter().filter(|figure| HEADLINES.contains(&figure.slug.as_str()));
     let post = total(&in_post.flat_map(|figure| &figure.plain).copied().collect());
     let figure = |FigureFiles { slug, plain, with_lesson }| Figure {
         slug,

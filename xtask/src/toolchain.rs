@@ -23,6 +23,16 @@ pub fn metadata() -> &'static Metadata {
     &METADATA
 }
 
+/// The names of the topics in links.
+pub fn topics() -> Vec<&'static str> {
+    let folder = metadata().workspace_root.join("topics");
+    let dependencies = metadata().root_package().into_iter().flat_map(|app| &app.dependencies);
+    dependencies
+        .filter(|it| it.path.as_ref().is_some_and(|path| path.starts_with(&folder)))
+        .map(|topic| topic.name.as_str())
+        .collect()
+}
+
 pub fn app_version() -> Result<String> {
     Ok(metadata().root_package().context("there is no Cargo.toml")?.version.to_string())
 }

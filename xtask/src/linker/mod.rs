@@ -4,8 +4,8 @@
 //! a chunk, for each set of modules. There are hundreds of chunks, and they call each other through
 //! the app's table of functions. `read` takes the chunks apart, `fold` removes duplicates, `plan`
 //! decides which functions each file gets, and `write` makes the files. A call within a file is
-//! direct; a call to another file goes through the table. In a release, `locals` and `order` make
-//! the files compress better.
+//! direct; a call to another file goes through the table. `locals` and `order` make the files
+//! compress better.
 
 mod fold;
 mod locals;

@@ -17,13 +17,9 @@ use wasmparser::{
 };
 
 use super::{APP, Call, CallSite, Chunk, Function, FunctionId, Program, locals, padding};
-use crate::site::Profile;
 
 /// The name under which the main module exports its first global, the stack pointer.
 pub const STACK: &str = "__wasm_split_shared0";
-/// In a development build, each chunk imports a global with this prefix, to prove that it belongs
-/// to the main chunk. No code reads it.
-const CANARY: &str = "__canary_";
 
 /// The function in each slot of the table of functions.
 type Table = BTreeMap<u32, FunctionId>;
@@ -35,13 +31,11 @@ impl Program {
         unsplit: &[u8],
         main: Vec<u8>,
         chunks: &BTreeMap<String, Vec<u8>>,
-        profile: Profile,
     ) -> Result<Program> {
         let mut program = Program::default();
-        let mut table =
-            program.add(APP, &main, profile).context("could not read the main module")?;
+        let mut table = program.add(APP, &main).context("could not read the main module")?;
         for (name, chunk) in chunks {
-            let slots = program.add(name, chunk, profile);
+            let slots = program.add(name, chunk);
             table.extend(slots.with_context(|| format!("could not read {name}"))?);
         }
         program.main = main;
@@ -87,7 +81,7 @@ impl Program {
     }
 
     /// Adds the functions and the data of a chunk. Returns the slots that it fills.
-    fn add(&mut self, name: &str, module: &[u8], profile: Profile) -> Result<Table> {
+    fn add(&mut self, name: &str, module: &[u8]) -> Result<Table> {
         let is_main = name == APP;
         let labels = Labels::read(module)?;
         let first = self.functions.len() as FunctionId;
@@ -124,7 +118,7 @@ impl Program {
                 Payload::CodeSectionEntry(body) => {
                     let function = &mut self.functions[next_body];
                     let signature = &self.types[function.type_index as usize];
-                    reader.read(&body, signature, function, profile)?;
+                    reader.read(&body, signature, function)?;
                     next_body += 1;
                 }
                 Payload::DataSection(section) => self.add_data(section, &labels, &mut chunk)?,
@@ -171,7 +165,6 @@ impl Program {
                     self.imported_functions += 1;
                 }
                 TypeRef::Table(_) | TypeRef::Memory(_) => {}
-                TypeRef::Global(_) if import.name.starts_with(CANARY) => {}
                 _ => ensure!(import.name == STACK, "the import {} is unexpected", import.name),
             }
         }
@@ -312,13 +305,7 @@ struct BodyReader {
 
 impl BodyReader {
     /// Encodes a body again, which also shortens the numbers that the compiler has padded.
-    fn read(
-        &mut self,
-        body: &FunctionBody,
-        of: &FuncType,
-        function: &mut Function,
-        profile: Profile,
-    ) -> Result<()> {
+    fn read(&mut self, body: &FunctionBody, of: &FuncType, function: &mut Function) -> Result<()> {
         let Function { code, calls, is_pinned, .. } = function;
         let mut types = Vec::new();
         for group in body.get_locals_reader()? {
@@ -327,9 +314,7 @@ impl BodyReader {
         }
         let mut operators =
             body.get_operators_reader()?.into_iter().collect::<Result<Vec<_>, _>>()?;
-        if profile == Profile::Release {
-            types = locals::renumber(of.params().len(), &types, &mut operators);
-        }
+        let types = locals::renumber(of.params().len(), &types, &mut operators);
         *code = wasm_encoder::Function::new_with_locals_types(types).into_raw_body();
         padding::begin_body(of, code)?;
         // The position in `code` of the operator before the current one.

@@ -12,7 +12,6 @@ use wasm_encoder::{
 
 use super::plan::ModuleChunks;
 use super::{Program, write};
-use crate::site::Profile;
 
 /// A function's name, a constant that makes its code unique (0: none), and the slots that it calls.
 type Sample = (&'static str, i32, &'static [i32]);
@@ -87,8 +86,8 @@ fn module(functions: &[Sample], first_slot: i32, in_table: &[u32]) -> Vec<u8> {
 fn program_with(chunk: &[Sample; 5]) -> Program {
     let unsplit = module(&[&MAIN[..], chunk].concat(), 1, &[6]);
     let chunks = BTreeMap::from([("chunk".to_string(), module(chunk, 3, &[0, 1, 2, 3, 4]))]);
-    assert!(Program::read(&unsplit, b"<!doctype html>".into(), &chunks, Profile::Release).is_err());
-    Program::read(&unsplit, module(&MAIN, 1, &[0, 1]), &chunks, Profile::Release).unwrap()
+    assert!(Program::read(&unsplit, b"<!doctype html>".into(), &chunks).is_err());
+    Program::read(&unsplit, module(&MAIN, 1, &[0, 1]), &chunks).unwrap()
 }
 
 /// An app with two topics, in which `users` need the chunk.
@@ -122,10 +121,8 @@ fn code_is_in_the_main_module_if_a_figure_would_load_it_anyway() {
             contents.push(format!("{}: {}", file.name, names.join(" ")));
         }
         assert_eq!(contents.join("; "), expected);
-        for (files, profile) in
-            [(files, Profile::Release), (program.plan_single_file(), Profile::Quick)]
-        {
-            for (name, module) in write::modules(&program, &files, profile).unwrap() {
+        for files in [files, program.plan_single_file()] {
+            for (name, module) in write::modules(&program, &files).unwrap() {
                 assert_eq!(
                     wasmparser::validate(&module).err().map(|why| why.to_string()),
                     None,
@@ -165,9 +162,8 @@ fn no_function_has_seven_more_parameters_than_results() {
     define_table_memory_and_stack(&mut module);
     module.section(code.function(&body));
     let module = module.finish();
-    let program =
-        Program::read(&module, module.clone(), &BTreeMap::new(), Profile::Release).unwrap();
-    let written = write::modules(&program, &program.plan_single_file(), Profile::Release).unwrap();
+    let program = Program::read(&module, module.clone(), &BTreeMap::new()).unwrap();
+    let written = write::modules(&program, &program.plan_single_file()).unwrap();
     let known = wasmparser::validate(&written["app_bg.wasm"]).unwrap();
     let of = known[known.as_ref().core_type_at_in_module(0)].unwrap_func();
     assert_eq!((of.params().len(), of.results().len()), (10, 4));

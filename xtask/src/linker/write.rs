@@ -7,26 +7,21 @@ use wasm_encoder::reencode::{Reencode, RoundtripReencoder};
 use wasm_encoder::{
     CodeSection, ConstExpr, DataSection, ElementSection, Elements, ExportSection, FunctionSection,
     GlobalSection, GlobalType, ImportSection, InstructionSink, MemorySection, MemoryType, Module,
-    NameMap, NameSection, RefType, TableSection, TableType, TypeSection, ValType,
+    RefType, TableSection, TableType, TypeSection, ValType,
 };
 use wasmparser::{ExternalKind, Parser, Payload};
 
 use super::plan::File;
 use super::read::STACK;
 use super::{APP, Call, CallSite, FunctionId, Program, order, padding};
-use crate::site::Profile;
 
 /// The name under which other modules import the main module's exports.
 const MAIN: &str = "app";
 const VARIABLE: GlobalType = GlobalType { val_type: ValType::I32, mutable: true, shared: false };
 
 /// The modules by their file names. `files` begins with the main module.
-pub fn modules(
-    program: &Program,
-    files: &[File],
-    profile: Profile,
-) -> Result<BTreeMap<String, Vec<u8>>> {
-    let orders: Vec<_> = files.iter().map(|file| function_order(program, file, profile)).collect();
+pub fn modules(program: &Program, files: &[File]) -> Result<BTreeMap<String, Vec<u8>>> {
+    let orders: Vec<_> = files.iter().map(|file| function_order(program, file)).collect();
     let slots = new_slots(program, files, &orders);
     let mut modules = BTreeMap::new();
     for (file, order) in files.iter().zip(orders) {
@@ -34,11 +29,9 @@ pub fn modules(
         let imported = if file.name == APP { program.imported_functions } else { 0 };
         let indices = (0..imported).chain(order.iter().copied()).zip(0..).collect();
 
-        let module = Writer { program, file, slots: &slots, profile, order, indices }.module()?;
-        if profile == Profile::Release {
-            wasmparser::validate(&module)
-                .with_context(|| format!("the linker has made {} invalid", file.name))?;
-        }
+        let module = Writer { program, file, slots: &slots, order, indices }.module()?;
+        wasmparser::validate(&module)
+            .with_context(|| format!("the linker has made {} invalid", file.name))?;
         modules.insert(format!("{}.wasm", file.name), module);
     }
     Ok(modules)
@@ -68,10 +61,10 @@ fn new_slots(
 }
 
 /// The functions that a file defines.
-fn function_order(program: &Program, file: &File, profile: Profile) -> Vec<FunctionId> {
+fn function_order(program: &Program, file: &File) -> Vec<FunctionId> {
     let mut ids: Vec<_> = file.functions.range(program.imported_functions..).copied().collect();
     ids.sort_by_key(|id| (program.function(*id).type_index, &program.function(*id).code));
-    if profile == Profile::Release { order::by_similarity(program, &ids) } else { ids }
+    order::by_similarity(program, &ids)
 }
 
 /// Writes one file.
@@ -80,7 +73,6 @@ struct Writer<'a> {
     file: &'a File,
     /// The result of `new_slots`.
     slots: &'a BTreeMap<FunctionId, u32>,
-    profile: Profile,
     /// The functions that the file defines.
     order: Vec<FunctionId>,
     /// The index in this file of each function that it imports or defines.
@@ -114,15 +106,6 @@ impl Writer<'_> {
             self.definitions(&mut module)?;
         }
         module.section(&self.elements()).section(&code).section(&self.data());
-        if self.profile == Profile::Quick {
-            let mut section = NameSection::new();
-            let mut names = NameMap::new();
-            for id in &self.order {
-                names.append(self.indices[id], self.program.name(*id));
-            }
-            section.functions(&names);
-            module.section(&section);
-        }
         Ok(module.finish())
     }
 

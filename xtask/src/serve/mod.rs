@@ -5,7 +5,6 @@ mod status;
 mod terminal;
 mod watch;
 
-use std::collections::BTreeSet;
 use std::io;
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
@@ -13,14 +12,14 @@ use std::sync::Arc;
 use std::thread;
 use std::time::Duration;
 
-use anyhow::{Context, Result, anyhow};
+use anyhow::{Context, Result, anyhow, ensure};
 use static_server::{Server, Site};
 
 use crate::prebuilt::Prebuilt;
 use crate::progress::{Count, Progress};
-use crate::site::{self, Options, Profile, Topics};
+use crate::site::{self, Options, Profile};
 use crate::stopwatch::Stopwatch;
-use crate::{modules, toolchain};
+use crate::{sources, toolchain};
 use status::Status;
 use terminal::ProgressLine;
 
@@ -45,9 +44,12 @@ pub struct Serve {
 impl Serve {
     pub fn run(self) -> Result<()> {
         let stopwatch = Stopwatch::since_the_command();
+        let site::Addresses { url, repository } = &self.addresses;
+        let has_addresses = !url.is_empty() || !repository.is_empty();
+        ensure!(self.release || !has_addresses, "--url and --repository need --release");
         let profile = if self.release { Profile::Release } else { Profile::Quick };
         let out: PathBuf = toolchain::metadata().target_directory.join("serve").into();
-        let status = Arc::new(Status::new(Topics::All.slugs(), self.watch, Prebuilt::read()));
+        let status = Arc::new(Status::new(self.watch, Prebuilt::read()));
         let server = self.listen(status::site(&out, status.clone()))?;
         let url = server.url();
         println!("\nMoving Parts is at {url}   (stop with Ctrl-C)");
@@ -66,14 +68,17 @@ impl Serve {
         let builder = Builder { options, out, status };
         // The file times are read before the build, so that a file saved during the build triggers
         // the next one.
-        let seen = watch::snapshot();
-        let built = builder.build_at_start(&url, &stopwatch);
+        let seen = sources::below(watch::WATCHED);
+        let built = builder.build(Vec::new());
+        if built.is_ok() {
+            println!("\nAll topics are ready after {}:\n    {url}", stopwatch.in_words());
+        }
         if self.watch {
             if let Err(error) = &built {
                 eprintln!("\nerror: {error:#}");
             }
             println!("Watching {}", watch::WATCHED.join(", "));
-            watch::watch(seen, built.is_ok(), &builder)
+            watch::watch(seen, &builder)
         }
         built?;
 
@@ -113,28 +118,11 @@ struct Builder {
 }
 
 impl Builder {
-    /// Builds all topics. In a fresh clone that takes minutes, so the headline topics come first.
-    fn build_at_start(&self, url: &str, stopwatch: &Stopwatch) -> Result<()> {
-        let profile = self.options.profile;
-        let was_built_before = modules::compiled_file(Topics::All.package(), profile).exists();
-        if profile == Profile::Quick && !was_built_before {
-            self.build(Topics::Headline)?;
-            println!("\nThe first topics are ready after {}. Start here:", stopwatch.in_words());
-            println!("    {url}#/hash-ring\n");
-        }
-        self.build(Topics::All)?;
-        println!("\nAll topics are ready after {}:\n    {url}", stopwatch.in_words());
-        Ok(())
-    }
-
-    fn build(&self, topics: Topics) -> Result<()> {
+    fn build(&self, changed_texts: Vec<String>) -> Result<()> {
         let count = Arc::new(Count::default());
         let options =
-            Options { topics, progress: Progress::Counted(count.clone()), ..self.options.clone() };
-        let what = match topics {
-            Topics::Headline => "the first topics".into(),
-            Topics::All => format!("all {} topics", topics.slugs().len()),
-        };
+            Options { progress: Progress::Counted(count.clone()), ..self.options.clone() };
+        let what = format!("all {} topics", toolchain::topics().len());
         let built = thread::scope(|scope| {
             let building = scope.spawn(|| site::build(&options, &self.out));
             let mut line = ProgressLine::new();
@@ -153,16 +141,12 @@ impl Builder {
             building.join().map_err(|_| anyhow!("the build panicked"))?
         });
         match built {
-            Ok(_) => self.status.set_built(topics.slugs()),
+            // Only the development build can check texts in the page.
+            Ok(_) if options.profile == Profile::Release => self.status.set_built(Vec::new()),
+            Ok(_) => self.status.set_built(changed_texts),
             Err(_) => self.status.set_activity("The build has failed. The terminal says why."),
         }
         built.map(drop)
-    }
-
-    fn refresh_lessons(&self, changed: &BTreeSet<&str>) -> Result<()> {
-        site::refresh_lessons(&self.out, changed)?;
-        self.status.set_built(Topics::All.slugs());
-        Ok(())
     }
 }
 

@@ -1,5 +1,5 @@
-//! Reports the progress of a build to open pages, and serves a waiting page in place of those that
-//! are not built yet.
+//! Reports the progress of a build to open pages, and serves a waiting page until the first build
+//! is ready.
 //!
 //! Pages use long polling: `status.js` requests `/__dev/after/VERSION`, and gets its answer when
 //! the status has a newer version.
@@ -25,7 +25,6 @@ const RELEASE_PATH: &str = "__dev/release.html";
 const LONGEST_WAIT: Duration = Duration::from_secs(20);
 
 pub struct Status {
-    all_topics: Vec<&'static str>,
     is_watching: bool,
     release: Option<Prebuilt>,
     state: Mutex<State>,
@@ -36,10 +35,10 @@ struct State {
     /// Grows with each change. It starts at the current time, so that open pages notice a restart
     /// of the server.
     version: u64,
-    /// The version at which the served files were built.
+    /// The version at which the served files were built. 0 before the first build.
     build: u64,
-    /// The topics of the served files. Empty before the first build.
-    topics: Vec<&'static str>,
+    /// The Markdown files whose change has led to that build. The page checks them.
+    changed_texts: Vec<String>,
     /// What the build is doing. Empty if none is running.
     activity: String,
 }
@@ -54,23 +53,17 @@ pub fn site(out: &Path, status: Arc<Status>) -> Site {
 }
 
 impl Status {
-    pub fn new(
-        all_topics: Vec<&'static str>,
-        is_watching: bool,
-        release: Option<Prebuilt>,
-    ) -> Self {
+    pub fn new(is_watching: bool, release: Option<Prebuilt>) -> Self {
         let version = SystemTime::now()
             .duration_since(UNIX_EPOCH)
             .map_or(0, |elapsed| elapsed.as_millis() as u64);
-        let state =
-            State { version, build: 0, topics: Vec::new(), activity: "Starting the build".into() };
-        Status {
-            all_topics,
-            is_watching,
-            release,
-            state: Mutex::new(state),
-            changed: Condvar::new(),
-        }
+        let state = State {
+            version,
+            build: 0,
+            changed_texts: Vec::new(),
+            activity: "Starting the build".into(),
+        };
+        Status { is_watching, release, state: Mutex::new(state), changed: Condvar::new() }
     }
 
     pub fn set_activity(&self, text: &str) {
@@ -82,10 +75,10 @@ impl Status {
         }
     }
 
-    pub fn set_built(&self, topics: Vec<&'static str>) {
+    pub fn set_built(&self, changed_texts: Vec<String>) {
         let mut state = self.state();
         let version = state.version + 1;
-        *state = State { version, build: version, topics, activity: String::new() };
+        *state = State { version, build: version, changed_texts, activity: String::new() };
         self.changed.notify_all();
     }
 
@@ -102,7 +95,8 @@ impl Status {
             let (state, _timeout) = waited.unwrap_or_else(PoisonError::into_inner);
             return Some((content_type("json"), self.report(&state)));
         }
-        if self.is_unbuilt_page(&state, path) {
+        let is_page = path.is_empty() || (path.ends_with(".html") && path != RELEASE_PATH);
+        if is_page && state.build == 0 {
             return Some((content_type("html"), self.waiting_page()));
         }
 
@@ -129,26 +123,13 @@ impl Status {
         page.replace(RELEASE_MARK, &offer)
     }
 
-    fn is_unbuilt_page(&self, state: &State, path: &str) -> bool {
-        match path {
-            "" | "index.html" => state.topics.is_empty(),
-            _ => path
-                .strip_suffix(".html")
-                .is_some_and(|slug| self.missing_topics(state).contains(&slug)),
-        }
-    }
-
-    fn missing_topics(&self, state: &State) -> Vec<&'static str> {
-        self.all_topics.iter().copied().filter(|slug| !state.topics.contains(slug)).collect()
-    }
-
     /// A `Report` of `status.js`.
     fn report(&self, state: &State) -> String {
         let report = serde_json::json!({
             "version": state.version,
             "build": state.build,
             "activity": state.activity,
-            "missing": self.missing_topics(state),
+            "changedTexts": state.changed_texts,
             "isWatching": self.is_watching,
         });
         report.to_string()
@@ -161,35 +142,28 @@ mod tests {
     use std::thread;
 
     #[test]
-    fn a_page_waits_until_its_topic_is_built() {
-        let status = Status::new(vec!["hash-ring", "raft"], false, None);
-        let waiting = || {
-            ["", "hash-ring.html", "raft.html", "other.html"]
-                .map(|path| status.answer(path).is_some())
-        };
-        assert_eq!(waiting(), [true, true, true, false]);
-        status.set_built(vec!["hash-ring"]);
-        assert_eq!(waiting(), [false, false, true, false]);
-        assert!(status.answer("__dev/status.js").unwrap().1.contains(r#""missing":["raft"]"#));
-        status.set_built(vec!["hash-ring", "raft"]);
-        assert_eq!(waiting(), [false; 4]);
+    fn a_page_waits_until_the_first_build() {
+        let status = Status::new(false, None);
+        let waiting = || ["", "raft.html", "app.js"].map(|path| status.answer(path).is_some());
+        assert_eq!(waiting(), [true, true, false]);
+        status.set_built(vec!["a.md".into()]);
+        assert_eq!(waiting(), [false; 3]);
+        assert!(status.answer("__dev/status.js").unwrap().1.contains(r#""changedTexts":["a.md"]"#));
     }
 
     #[test]
     fn the_waiting_page_offers_the_release_if_there_is_one() {
         let release = Prebuilt { version: "1.2.3".into(), html: "the release".into() };
-        let status = Status::new(vec!["raft"], false, Some(release));
+        let status = Status::new(false, Some(release));
         let page = status.answer("").unwrap().1;
         assert!(page.contains("Open release 1.2.3") && page.contains(RELEASE_PATH));
         assert_eq!(status.answer(RELEASE_PATH).unwrap().1, "the release");
-        assert!(
-            !Status::new(vec!["raft"], false, None).answer("").unwrap().1.contains(RELEASE_PATH)
-        );
+        assert!(!Status::new(false, None).answer("").unwrap().1.contains(RELEASE_PATH));
     }
 
     #[test]
     fn a_polling_request_is_answered_with_the_next_change() {
-        let status = Status::new(vec!["raft"], false, None);
+        let status = Status::new(false, None);
         let question = format!("__dev/after/{}", status.state().version);
         let report = thread::scope(|scope| {
             let asking = scope.spawn(|| status.answer(&question).unwrap().1);

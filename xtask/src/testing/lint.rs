@@ -1,18 +1,22 @@
 //! Clippy. It also compiles the native code, which `cargo clippy` would check a second time.
 
 use std::collections::BTreeSet;
-use std::process::Command;
+use std::env;
+use std::ffi::OsString;
+use std::process::{Command, ExitCode};
 
 use anyhow::{Result, ensure};
 use cargo_metadata::diagnostic::DiagnosticLevel;
 use cargo_metadata::{Artifact, Message};
 
-use crate::commands;
-use crate::site::Topics;
+use crate::site::Profile;
 use crate::toolchain::{self, TARGET};
+use crate::{commands, modules};
 
 /// The variable that names the compiler of this workspace's own packages.
 const COMPILER: &str = "RUSTC_WORKSPACE_WRAPPER";
+/// The variable that tells this program that Cargo calls it in place of the compiler.
+const IS_WRAPPER: &str = "XTASK_WRAPS_COMPILER";
 
 /// The warnings of the code that has been compiled so far. They do not stop the compiler, so they
 /// hide no failed test.
@@ -73,18 +77,42 @@ fn are_warnings_errors() -> bool {
     let is_own = own.is_some_and(|own| {
         version.starts_with(format!("rustc {}.{}.", own.major, own.minor).as_bytes())
     });
-    is_own || std::env::var_os("CI").is_some_and(|value| !value.is_empty())
+    is_own || env::var_os("CI").is_some_and(|value| !value.is_empty())
 }
 
-/// Lints the page. With the profile `xtask`, Cargo can reuse macros that it compiled for this tool.
-pub fn page() -> Result<()> {
-    let mut clippy = Command::new("cargo");
-    clippy.args(["clippy", "--quiet", "--profile", "xtask", "--target", TARGET]);
-    clippy.args(["--package", Topics::All.package(), "--lib"]);
+/// Lints the page against the libraries that its build has compiled, which `cargo clippy` would
+/// check once more. Cargo works out the compiler's arguments, and passes them to `wrap_compiler`.
+pub fn page(profile: Profile) -> Result<()> {
+    let mut cargo = Command::new("cargo");
+    cargo.env("RUSTC_WRAPPER", env::current_exe()?).env(IS_WRAPPER, "1");
+    // With another crate type, and no incremental state, this leaves the build's files alone.
+    cargo.env("CARGO_INCREMENTAL", "0");
+    cargo.args(["rustc", "--quiet", "--features=development", "--crate-type=lib"]);
+    cargo.args(modules::library(profile));
     if are_warnings_errors() {
-        clippy.args(["--", "--deny=warnings"]);
+        cargo.args(["--", "--deny=warnings"]);
     }
-    commands::run(&mut clippy)
+    commands::run(&mut cargo)
+}
+
+pub fn is_compiler_wrapper() -> bool {
+    env::var_os(IS_WRAPPER).is_some()
+}
+
+/// Runs the compiler's command that is in this program's arguments. For the page, Clippy runs
+/// instead, and generates no code.
+pub fn wrap_compiler() -> ExitCode {
+    let mut words: Vec<OsString> = env::args_os().skip(1).collect();
+    let is_for_browser = words.iter().any(|word| word == TARGET);
+    if is_for_browser && env::var_os("CARGO_PRIMARY_PACKAGE").is_some() {
+        words.retain(|word| !word.to_string_lossy().starts_with("--emit="));
+        words.push("--emit=dep-info,metadata".into());
+        words.insert(0, "clippy-driver".into());
+    }
+    let Some((program, arguments)) = words.split_first() else { return ExitCode::FAILURE };
+    let status = Command::new(program).args(arguments).status();
+    let status = status.inspect_err(|why| eprintln!("could not run {}: {why}", program.display()));
+    if status.is_ok_and(|status| status.success()) { ExitCode::SUCCESS } else { ExitCode::FAILURE }
 }
 
 #[cfg(test)]
@@ -95,7 +123,7 @@ mod tests {
 
     #[test]
     fn a_lint_is_found_also_in_code_that_was_compiled_before() {
-        let folder = std::env::temp_dir().join(format!("moving-parts-lint-{}", std::process::id()));
+        let folder = env::temp_dir().join(format!("moving-parts-lint-{}", std::process::id()));
         fs::create_dir_all(folder.join("src")).unwrap();
         fs::write(folder.join("Cargo.toml"), "[package]\nname = 'sample'\nedition = '2024'\n")
             .unwrap();

@@ -4,7 +4,7 @@
 //! WebAssembly; it is built in the background while they run, and then tested in browsers.
 
 mod background;
-mod lint;
+pub mod lint;
 mod plan;
 mod programs;
 mod scope;
@@ -17,7 +17,7 @@ use std::thread;
 use anyhow::{Context, Result, anyhow, ensure};
 use cargo_metadata::Artifact;
 
-use crate::site::{self, Options, Profile, Topics};
+use crate::site::{self, Options, Profile};
 use crate::sizes::Report;
 use crate::stopwatch::Stopwatch;
 use crate::{commands, modules, toolchain};
@@ -147,8 +147,9 @@ impl Test {
         });
 
         if let Some((_, browser_tests)) = &programs {
-            if !built.is_empty() {
-                run.steps.run("lints of the page", lint::page);
+            // All builds have the same source.
+            if let Some((suite, _)) = built.first() {
+                run.steps.run("lints of the page", || lint::page(suite.profile()));
             }
             for (suite, sizes) in &built {
                 self.test_the_page(browser_tests, suite, sizes, &mut run);
@@ -327,10 +328,10 @@ impl Run {
         }
         self.pure_tests("pure tests", sweeps);
         if sweeps == Sweeps::Whole {
-            self.steps.run(PLAIN_CARGO, plain_cargo_commands);
+            self.steps.run("cargo doc", || commands::cargo(&["doc", "--quiet", "--no-deps"]));
         } else {
             self.steps.skip("long sweeps, walks and seeds beyond a fixed sample", "add --full");
-            self.steps.skip(PLAIN_CARGO, "add --full");
+            self.steps.skip("cargo doc", "add --full");
         }
     }
 
@@ -345,22 +346,6 @@ impl Run {
     }
 }
 
-const PLAIN_CARGO: &str = "cargo doc, and the packages without tests";
-
-/// What a newcomer or an editor runs, and no other step covers.
-fn plain_cargo_commands() -> Result<()> {
-    commands::cargo(&["doc", "--quiet", "--no-deps"])?;
-    commands::cargo(&[
-        "check",
-        "--quiet",
-        "--all-targets",
-        "--package",
-        "headline",
-        "--package",
-        "split-sample",
-    ])
-}
-
 /// A quick build must not replace the files that somebody is about to publish.
 fn site_folder(profile: Profile) -> PathBuf {
     match profile {
@@ -371,7 +356,7 @@ fn site_folder(profile: Profile) -> PathBuf {
 
 fn start_compiling_the_page(profile: Profile) -> Result<Background> {
     let mut cargo = Command::new("cargo");
-    cargo.arg("build").args(modules::library(Topics::All.package(), profile));
+    cargo.args(modules::compile_command(profile));
     Background::start(&format!("compiling the {} page", profile.name()), &mut cargo)
 }
 
