@@ -6,8 +6,8 @@ use anyhow::{Error, Result, bail};
 
 #[derive(Clone, Copy)]
 pub enum Suite {
-    /// The main uses. These tests pass on the quick build, which has no service worker, stills or
-    /// single file.
+    /// The main uses. These tests pass on the development build, which has no prerendered HTML,
+    /// service worker, stills or single file.
     Quick,
     /// What only the release build can show: split modules, offline use, and optimised code.
     Release,
@@ -16,7 +16,7 @@ pub enum Suite {
 
 const QUICK: &[&str] = &[
     // Arriving
-    "smoke::loads_under_a_sub_path",
+    "smoke::the_front_page_leads_to_an_article_and_a_deeper_chapter",
     "smoke::survives_any_fragment",
     "front::the_search_works_by_keyboard_and_by_pointer",
     // The six headline topics

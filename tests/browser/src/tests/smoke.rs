@@ -8,6 +8,7 @@ use crate::page::{Page, equal};
 crate::tests::tests![
     loads,
     loads_under_a_sub_path,
+    the_front_page_leads_to_an_article_and_a_deeper_chapter,
     survives_any_fragment,
     the_security_policy_holds
 ];
@@ -30,6 +31,27 @@ fn loads_under_a_sub_path(page: &mut Page) -> Result<()> {
     page.mount("/docs/figures/")?;
     page.open("#/")?;
     equal("title", page.title()?, moving_parts::front::page::TITLE.into())?;
+    page.assert_clean()
+}
+
+/// A release has these pages prerendered, and the development build makes them in the browser.
+fn the_front_page_leads_to_an_article_and_a_deeper_chapter(page: &mut Page) -> Result<()> {
+    let is_drawn = |css: &str| format!("document.querySelector({css:?})?.naturalWidth > 0");
+    let meta = moving_parts::explainers::quorum::ENTRY.meta;
+    page.open("")?;
+    let card = ".exhibit[href='quorum.html']";
+    page.wait_text(card, meta.question)?;
+    page.run("document.querySelector(arguments[0]).scrollIntoView()", &[json!(card)])?;
+    page.wait_until(&is_drawn(&format!("{card} img")))?;
+
+    page.click(card)?;
+    page.wait_text("article h1", meta.title)?;
+    page.wait_for(".first-answer canvas[width]")?;
+    ensure!(page.text("article")?.contains(meta.simplified[0]), "the appendix is incomplete");
+
+    page.open("quorum--tail.html")?;
+    page.wait_text(".builds-on", meta.title)?;
+    page.wait_for(".passage canvas[width]")?;
     page.assert_clean()
 }
 
