@@ -18,7 +18,6 @@ const QUICK: &[&str] = &[
     // Arriving
     "smoke::the_front_page_leads_to_an_article_and_a_deeper_chapter",
     "smoke::survives_any_fragment",
-    "front::the_search_works_by_keyboard_and_by_pointer",
     // The six headline topics
     "ring::a_join_has_a_caption_figures_and_a_link",
     "ring::a_server_is_dragged_along_the_ring_and_off_it",
@@ -43,7 +42,6 @@ const QUICK: &[&str] = &[
     "article::the_first_screen_answers_and_has_one_thing_to_press",
     "article::a_task_is_solved_by_keyboard_and_stays_solved",
     "run_marks::an_article_marks_its_text_without_moving_it",
-    "courses::a_course_leads_from_lesson_to_lesson",
     "practice::a_wrong_answer_is_run_by_keyboard",
     "pastes::a_calm_answer_lists_its_checks_and_totals",
     "pastes::a_risky_step_is_a_decision_with_its_procedure",
@@ -78,8 +76,10 @@ const RELEASE: &[&str] = &[
     "algorithm::other_figures_load_nothing_for_it",
     "breaking::a_counterexample_is_an_ordinary_link",
     "questions::an_author_puts_a_chart_into_a_figure",
-    // These three compute too much for unoptimised code.
+    // These five compute too much for unoptimised code.
     "article::an_essays_table_follows_its_fault_and_its_rows",
+    "courses::a_course_leads_from_lesson_to_lesson",
+    "front::the_search_works_by_keyboard_and_by_pointer",
     "front::the_first_screen_has_all_in_view_and_each_figure_answers",
     "pastes::a_paste_is_shown_back_and_explained",
     "topics::hash-ring",
