@@ -33,7 +33,7 @@ fn fault(random: &mut Stream) -> Action {
 #[test]
 fn every_partition_is_read_to_its_end_after_random_faults() {
     let mut stuck = Vec::new();
-    for seed in 0..1_000 {
+    for seed in testkit::tier::sample(0..1_000) {
         let mut random = stream(seed, "faults");
         let mut pick = |values: &[&'static str]| values[random.below(values.len() as u32) as usize];
         let settings = [
