@@ -5,23 +5,15 @@ pub use explainer::*;
 pub use parsers::paste;
 pub use teaching::*;
 
-/// A topic's entry with the long texts of its `Meta`, which its own `ENTRY` lacks in a browser.
-macro_rules! whole_entry {
-    ($topic:ident) => {
-        Entry { meta: &<$topic::Registered as Explainer>::META, ..$topic::ENTRY }
-    };
-}
-
 macro_rules! registry {
     ($($topic:ident + $extras:ident,)*) => {
         $(pub use ::$topic;)*
 
         /// Every explainer, in the order of the front page.
-        pub static REGISTRY: &[Entry] = &[$(whole_entry!($topic)),*];
+        pub static REGISTRY: &[Entry] = &[$($topic::ENTRY),*];
 
         /// Every topic, in the same order.
-        pub static TOPICS: &[&Registration] =
-            &[$(&Registration { entry: &whole_entry!($topic), ..$topic::REGISTRATION }),*];
+        pub static TOPICS: &[&Registration] = &[$(&$topic::REGISTRATION),*];
 
         /// What each explainer reads. Unlike `TOPICS`, this links in no simulation.
         pub static READING: &[Reading] = &[$({

@@ -14,7 +14,7 @@ use testkit::Json;
 use testkit::comparison::{Comparison, assert_all_agree};
 
 fn script_of(link: &str) -> Result<Script, String> {
-    Script::of(link, |lesson, step| Some(step_named(&crate::ENTRY, lesson, step)?.link()))
+    Script::of(link, |lesson, step| Some(step_named(&quorum::ENTRY, lesson, step)?.link()))
 }
 
 /// Runs a recorded script in the model, and tabulates both sides for each operation.
