@@ -1,4 +1,4 @@
-//! Effects, memos, listeners, timers and tasks that end with the current reactive owner (usually a
+//! Effects, listeners, timers and tasks that end with the current reactive owner (usually a
 //! component), and so never read a disposed signal.
 //!
 //! The generic functions only box their argument and call a `_boxed` twin. That way the Leptos code
@@ -25,22 +25,6 @@ fn effect_boxed(run: Box<dyn Fn()>) {
         unsubscribe_on_cleanup();
         run();
     });
-}
-
-/// `Memo::new`, compiled once for each type instead of once for each closure.
-pub fn memo<T>(compute: impl Fn(Option<&T>) -> T + Send + Sync + 'static) -> Memo<T>
-where
-    T: PartialEq + Send + Sync + 'static,
-{
-    memo_boxed(Box::new(compute))
-}
-
-/// Gets the previous value, if there is one.
-type Compute<T> = Box<dyn Fn(Option<&T>) -> T + Send + Sync>;
-
-#[inline(never)]
-fn memo_boxed<T: PartialEq + Send + Sync + 'static>(compute: Compute<T>) -> Memo<T> {
-    Memo::new(compute)
 }
 
 /// Unsubscribes the running effect or memo from its signals when it is cleaned up. Otherwise it
