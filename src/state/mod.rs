@@ -13,9 +13,8 @@
 //! | [`own_figure`], [`readouts`] | an author's figure |
 //! | [`slideshow`] | Present |
 //!
-//! A *run* is one simulation with
-//! its settings and actions. A heavy run is computed in *slices*, between which the browser stays
-//! responsive, so a command may return while `runs.is_busy()`.
+//! A *run* is one simulation with its settings and actions. A heavy run is computed in *slices*,
+//! between which the browser stays responsive, so a command may return while `runs.is_busy()`.
 
 mod actions;
 mod address;

@@ -16,7 +16,7 @@ mod topic_page;
 mod unknown_topic;
 
 use crate::markup::handle;
-use crate::web::dom::owned::{listen, memo};
+use crate::web::dom::owned::listen;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use crate::web::dom::{bind, browser, focus, frame, site, written};
@@ -338,7 +338,7 @@ fn App() -> impl IntoView {
         let router = router.clone();
         move |_| router.on_hash_change()
     });
-    let request_number = memo(move |_| request_count.get());
+    let request_number = Memo::new(move |_| request_count.get());
     let requested_screen = move |_| router.build_screen();
 
     bind::body().on(ev::click, skip_to_content);

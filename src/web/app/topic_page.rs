@@ -9,7 +9,7 @@ use crate::state::explore::comparing;
 use crate::state::steps::navigation;
 use crate::web::dom::bind::Bound;
 use crate::web::dom::markup::markup;
-use crate::web::dom::owned::{effect, memo};
+use crate::web::dom::owned::effect;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::{browser, frame, site};
 use crate::web::loading::topics;
@@ -45,7 +45,7 @@ pub fn TopicPage() -> impl IntoView {
     }
     arrival::arrive(page);
     authoring::way_back::return_when_done(page);
-    let is_presented = memo(move |_| page.is_presented());
+    let is_presented = Memo::new(move |_| page.is_presented());
     let screen = |is_presented| {
         if is_presented { Presentation().into_any() } else { ReadersScreen().into_any() }
     };
@@ -60,10 +60,10 @@ pub fn TopicPage() -> impl IntoView {
 #[component]
 fn ReadersScreen() -> impl IntoView {
     let page = use_page();
-    let is_in_lesson = memo(move |_| page.place().is_some());
+    let is_in_lesson = Memo::new(move |_| page.place().is_some());
     effect(move || frame::set_screen(if is_in_lesson.get() { "lesson" } else { "explore" }));
     let topic_and_lesson =
-        memo(move |_| (page.topic(), page.place().map(|place| place.lesson.slug)));
+        Memo::new(move |_| (page.topic(), page.place().map(|place| place.lesson.slug)));
     let screen = |is_in_lesson| {
         if is_in_lesson {
             view! { <LessonScreen /> }.into_any()

@@ -7,7 +7,6 @@ use super::status::Status;
 use super::studies::StudyList;
 use super::{Host, OpenedLink, PageState, Side, opening, reload};
 use crate::state::explore::demonstration;
-use crate::web::dom::owned::memo;
 use explainer::{Entry, Meta};
 use leptos::prelude::*;
 use link::Link;
@@ -84,7 +83,7 @@ impl PageContext {
     where
         T: Default + PartialEq + Send + Sync + 'static,
     {
-        memo(move |_| self.with(&read))
+        Memo::new(move |_| self.with(&read))
     }
 
     /// Like `with`, but the caller does not rerun as time passes. It reruns only when the run's
@@ -102,7 +101,7 @@ impl PageContext {
     where
         T: Default + PartialEq + Send + Sync + 'static,
     {
-        memo(move |_| self.with_input(&read))
+        Memo::new(move |_| self.with_input(&read))
     }
 
     /// Runs commands, and updates whatever they have changed. `command` must use its argument, not

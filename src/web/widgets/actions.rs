@@ -8,7 +8,7 @@ use super::typing::TextFields;
 use crate::state::explore::action_buttons::{ButtonSlot, current_buttons, in_same_places};
 use crate::state::explore::demonstration;
 use crate::web::dom::browser;
-use crate::web::dom::owned::{Timer, effect, memo};
+use crate::web::dom::owned::{Timer, effect};
 use crate::web::dom::rows::bind_rows;
 use crate::web::dom::signal::State;
 use crate::web::state::{PageContext, PageState, use_page};
@@ -53,7 +53,7 @@ impl HeldOffers {
     pub fn new() -> HeldOffers {
         let page = use_page();
         let held_for = State::new(None);
-        let offers = memo(move |shown: Option<&Vec<ButtonSlot>>| {
+        let offers = Memo::new(move |shown: Option<&Vec<ButtonSlot>>| {
             let current = page.with(|state| current_buttons(state.run()));
             let is_held = held_for.get() == Some(page.followed());
             match shown {
@@ -282,7 +282,7 @@ pub fn StrokeHint() -> impl IntoView {
     let page = use_page();
     // A hint that no longer applies keeps its room, so that the buttons stay in place.
     let current = page.input_memo(|state| state.run().stroke_hint().to_string());
-    let hint = memo(move |last: Option<&String>| {
+    let hint = Memo::new(move |last: Option<&String>| {
         let hint = current.get();
         if hint.is_empty() { last.cloned().unwrap_or_default() } else { hint }
     });

@@ -6,7 +6,7 @@ use crate::markup::alternatives::{self, Cell};
 use crate::markup::{Words, handle};
 use crate::state::steps::attempt;
 use crate::web::dom::bind::Bound;
-use crate::web::dom::owned::{Tasks, effect, memo};
+use crate::web::dom::owned::{Tasks, effect};
 use crate::web::dom::time_slice::TimeSlice;
 use crate::web::state::{PageContext, use_page};
 use explainer::Entry;
@@ -50,7 +50,7 @@ fn keep_cells_current(root: Bound, page: PageContext, step: &'static Step) {
         (0..table.rows.len()).map(|index| table.link_of_row(index, attempt)).collect()
     };
     // Choosing another row leaves these links as they are.
-    let links = memo(move |_| links_of(&page.attempt().unwrap_or_else(|| step.attempt())));
+    let links = Memo::new(move |_| links_of(&page.attempt().unwrap_or_else(|| step.attempt())));
     // The cells of an article are computed at build time.
     let has_cells = root.get_attr("aria-busy").as_deref() == Some("false");
     let is_up_to_date = std::cell::Cell::new(has_cells && untrack(|| page.attempt()).is_none());

@@ -1,6 +1,5 @@
 //! The branches of a run. An action in the past starts a new branch, and the old one is kept.
 
-use crate::web::dom::owned::memo;
 use crate::web::dom::remount::Remount;
 use crate::web::state::use_page;
 use explainer::player::BranchLine;
@@ -9,7 +8,7 @@ use leptos::prelude::*;
 #[component]
 pub fn Branches() -> impl IntoView {
     let run = use_page().extras();
-    let branches = memo(move |_| run.with(|run| run.branches()).unwrap_or_default());
+    let branches = Memo::new(move |_| run.with(|run| run.branches()).unwrap_or_default());
     let has_choice = move || branches.with(|lines| lines.len() > 1);
     let lines = |lines: Vec<BranchLine>| {
         lines

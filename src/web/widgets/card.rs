@@ -5,7 +5,6 @@ use super::computing::Computing;
 use super::stage::{Diagram, Stage};
 use super::transport::PlayBar;
 use crate::web::dom::frame;
-use crate::web::dom::owned::memo;
 use crate::web::dom::remount::Remount;
 use crate::web::paint::canvas::Fit;
 use crate::web::state::Side;
@@ -64,7 +63,7 @@ fn CaptionIfNeeded() -> impl IntoView {
         frame::asks_for(Show::CAPTION) || page.is_comparing() || page.layout.tab.get() == Tab::Text
     };
     let has_note = move || untrack(|| page.pictures().has_note());
-    let opens_without_note = memo(move |_| {
+    let opens_without_note = Memo::new(move |_| {
         // Each question has its own picture, so this is checked anew for each.
         question.with(|_| ());
         !has_note()
@@ -115,7 +114,7 @@ fn Pictures() -> impl IntoView {
     let page = use_page();
     let is_diagram_below =
         page.run().with_untracked(|player| player.is_diagram_below()) == Some(true);
-    let arrangement = memo(move |_| {
+    let arrangement = Memo::new(move |_| {
         let runs = run_count(page);
         Arrangement {
             runs,
@@ -148,8 +147,9 @@ fn Pictures() -> impl IntoView {
 #[component]
 fn Timeline() -> impl IntoView {
     let page = use_page();
-    let is_still = memo(move |_| page.run().with(|player| player.is_playable()) == Some(false));
-    let arrangement = memo(move |_| {
+    let is_still =
+        Memo::new(move |_| page.run().with(|player| player.is_playable()) == Some(false));
+    let arrangement = Memo::new(move |_| {
         // Subscribes to the followed subject, on which the diagram may depend.
         page.followed();
         let has_diagram = page.with(|state| {

@@ -2,7 +2,6 @@
 //! and that are unlike a typical real system. A button gives them their real defaults.
 
 use crate::state::explore::demonstration;
-use crate::web::dom::owned::memo;
 use crate::web::dom::remount::Remount;
 use crate::web::state::{Leftover, use_page};
 use leptos::html;
@@ -16,7 +15,7 @@ pub fn Leftovers(
     let page = use_page();
     page.update(demonstration::note_choices_of_link);
     let leftovers = page.input_memo(demonstration::leftovers);
-    let title = memo(move |_| {
+    let title = Memo::new(move |_| {
         let system =
             page.with_input(|state| state.extras().map_or("", |run| run.real_defaults().system));
         title(leftovers.with(Vec::len), system)

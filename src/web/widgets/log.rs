@@ -2,7 +2,7 @@
 //! server, that the reader follows. Each line has a button that goes to its moment.
 
 use super::caption::tone;
-use crate::web::dom::owned::{effect, memo};
+use crate::web::dom::owned::effect;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::rows::bind_rows;
 use crate::web::state::{PageState, use_page};
@@ -24,7 +24,7 @@ pub fn Log() -> impl IntoView {
         let run = state.run();
         Some((run.followed()?, run.all_events().len(), run.end()))
     });
-    let story = memo(move |_| {
+    let story = Memo::new(move |_| {
         let (subject, ..) = followed.get()?;
         page.with_input(|state| {
             Some((state.run().subject_name(subject)?, state.extras()?.state_history(subject)))

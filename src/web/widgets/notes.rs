@@ -1,6 +1,5 @@
 //! Messages about the reader's input and link.
 
-use crate::web::dom::owned::memo;
 use crate::web::dom::remount::Remount;
 use crate::web::state::use_page;
 use leptos::prelude::*;
@@ -13,7 +12,7 @@ const MAX_MESSAGES: usize = 4;
 #[component]
 pub fn Notes() -> impl IntoView {
     let page = use_page();
-    let notes = memo(move |_| page.messages());
+    let notes = Memo::new(move |_| page.messages());
     let on_dismiss = move || page.update(|state| state.messages.clear());
     view! {
         <div

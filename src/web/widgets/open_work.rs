@@ -3,7 +3,7 @@
 
 use super::work::{date_of, open};
 use crate::state::OpenWork;
-use crate::web::dom::owned::{effect, memo};
+use crate::web::dom::owned::effect;
 use crate::web::state::work::{change_work, with_work, with_work_untracked};
 use crate::web::state::{PageContext, use_page};
 use crate::work::Item;
@@ -59,7 +59,7 @@ fn warn_of_long_text(page: PageContext, work: Handle) {
     const STORED: &str = "this browser keeps it. To share it, copy the text itself";
     const NOT_STORED: &str = "only this tab keeps it. Copy the text before you close the tab";
 
-    let warning = memo(move |_| {
+    let warning = Memo::new(move |_| {
         page.with_input(|state| state.run().data_missing_from_link())?;
         let id = work.try_with_value(OpenWork::id)?;
         let is_stored = with_work(|store| id.is_some_and(|id| store.is_stored(id)));

@@ -1,6 +1,5 @@
 //! Links to related topics, and to those that can run with the same input.
 
-use crate::web::dom::owned::memo;
 use crate::web::dom::rows::bind_rows;
 use crate::web::dom::site::{self, SiteLink};
 use crate::web::loading::topics::{self, CARDS, Card, current_fragment};
@@ -14,7 +13,7 @@ use link::Link;
 pub fn RelatedTopics() -> impl IntoView {
     let page = use_page();
     let with_same_input = page.input_memo(links_with_same_input);
-    let links = memo(move |_| {
+    let links = Memo::new(move |_| {
         let related =
             page.extras().with(|run| run.related()).into_iter().flatten().flat_map(links_to);
         let mut links = with_same_input.get();

@@ -10,7 +10,7 @@ use crate::web::dom::bind::Bound;
 use crate::web::dom::browser;
 use crate::web::dom::focus::has_focus;
 use crate::web::dom::markup::markup;
-use crate::web::dom::owned::{Tasks, Timer, effect, memo};
+use crate::web::dom::owned::{Tasks, Timer, effect};
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::{State, Trigger};
 use crate::web::dom::site::{self, Thumbnail};
@@ -157,7 +157,7 @@ fn result_id(index: usize) -> String {
 
 #[component]
 fn Popup(search: Search) -> impl IntoView {
-    let is_open = memo(move |_| search.is_open.get());
+    let is_open = Memo::new(move |_| search.is_open.get());
     let results = move || {
         view! {
             <div class="contents">
@@ -239,7 +239,7 @@ fn sentences(search: Search, finder: Finder) -> Memo<Vec<String>> {
         };
         timer.start(TYPING_PAUSE_MS, move || tasks.spawn(fetch));
     });
-    memo(move |_| {
+    Memo::new(move |_| {
         arrived.track();
         let found = (finder.find)(&search.query.get());
         let sentence = |hit: &Hit| (finder.sentence)(&found, hit, bundle(hit.page.topic)?);
@@ -254,9 +254,9 @@ fn sentences(search: Search, finder: Finder) -> Memo<Vec<String>> {
 
 #[component]
 fn Results(search: Search, finder: Finder) -> impl IntoView {
-    let matches = memo(move |_| Matches::new((finder.find)(&search.query.get())));
+    let matches = Memo::new(move |_| Matches::new((finder.find)(&search.query.get())));
     let sentences = sentences(search, finder);
-    let status = memo(move |_| matches.with(Matches::status));
+    let status = Memo::new(move |_| matches.with(Matches::status));
     effect(move || _ = search.result_count.set(matches.with(|matches| matches.rows.len())));
     let link =
         move |(index, row)| view! { <ResultLink row index selected=search.selected sentences /> };

@@ -8,7 +8,7 @@ use crate::markup::controls::{from_slider, rounding_step, to_slider};
 use crate::web::dom::bind::Bound;
 use crate::web::dom::browser;
 use crate::web::dom::observers::Target;
-use crate::web::dom::owned::{Timer, effect, memo};
+use crate::web::dom::owned::{Timer, effect};
 use crate::web::dom::signal::State;
 use explainer::{Kind, SettingSpec};
 use leptos::ev;
@@ -55,7 +55,7 @@ pub fn bind_word_slider(
     let value = Box::new(move || position() as i64);
     let slider = Slider::new(spec, value, Box::new(move |to| set(to as usize)), Box::new(|| ()));
     let shown = slider.shown;
-    let word = memo(move |_| words.get(shown.get() as usize).cloned().unwrap_or_default());
+    let word = Memo::new(move |_| words.get(shown.get() as usize).cloned().unwrap_or_default());
     input.with_element(Box::new(move |input| slider.bind(input, Box::new(move || word.try_get()))));
     word
 }

@@ -7,7 +7,6 @@ use super::overlays::Overlays;
 use super::pointer::PointerOverlay;
 use crate::state::own_figure;
 use crate::web::dom::observers::on_screen;
-use crate::web::dom::owned::memo;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::{browser, frame};
 use crate::web::paint::canvas::{Canvas, CanvasRef, Fit};
@@ -22,7 +21,7 @@ use teaching::description::{after_note, split_at_names};
 #[component]
 pub fn Stage(side: Side, fit: Fit) -> impl IntoView {
     let page = use_page();
-    let title = memo(move |_| {
+    let title = Memo::new(move |_| {
         if page.is_comparing() { page.with(|state| state.run_title(side)) } else { String::new() }
     });
     view! {
@@ -132,9 +131,10 @@ fn Picture(side: Side, which: PaneKind, fit: Fit) -> impl IntoView {
     canvas_ref.on_load(move |painter| page.pane(side, which).attach(painter));
     on_cleanup(move || page.pane(side, which).attach(None));
     on_screen(canvas_ref.frame, move |seen| page.pane(side, which).set_on_screen(seen));
-    let note = memo(move |_| page.pane(side, which).note().unwrap_or_default());
-    let label =
-        memo(move |_| after_note(&note.get(), &description(page, side, which).unwrap_or_default()));
+    let note = Memo::new(move |_| page.pane(side, which).note().unwrap_or_default());
+    let label = Memo::new(move |_| {
+        after_note(&note.get(), &description(page, side, which).unwrap_or_default())
+    });
     let is_main_picture = side == Side::First && which == PaneKind::Stage;
     let overlays = if is_main_picture { use_context::<Overlays>() } else { None };
     view! {

@@ -5,7 +5,7 @@ use super::overlays::Overlays;
 use crate::state::explore::asking;
 use crate::web::dom::bind::Bound;
 use crate::web::dom::frame;
-use crate::web::dom::owned::{effect, memo};
+use crate::web::dom::owned::effect;
 use crate::web::dom::remount::Remount;
 use crate::web::state::use_page;
 use crate::web::state::way_back;
@@ -151,7 +151,8 @@ pub fn PlayBar() -> impl IntoView {
 #[component]
 pub fn LessonBar(moves: bool) -> impl IntoView {
     let page = use_page();
-    let is_still = memo(move |_| page.run().with(|player| player.is_playable()) == Some(false));
+    let is_still =
+        Memo::new(move |_| page.run().with(|player| player.is_playable()) == Some(false));
     let playback = || {
         view! {
             <div class="contents" hidden=move || is_still.get()>
@@ -214,7 +215,7 @@ fn Glyph(path: &'static str, #[prop(optional)] class: &'static str) -> impl Into
 fn TimeSlider() -> impl IntoView {
     let page = use_page();
     let slider = NodeRef::<html::Input>::new();
-    let marks = memo(move |_| marks(page));
+    let marks = Memo::new(move |_| marks(page));
     let spoken = move || {
         let (now, end) = now_and_end(page);
         format!("{} of {}", time::label(now, page.pace()), time::label(end, page.pace()))
@@ -280,7 +281,7 @@ fn EventMark(mark: Mark) -> impl IntoView {
 #[component]
 fn Moment() -> impl IntoView {
     let page = use_page();
-    let now = memo(move |_| {
+    let now = Memo::new(move |_| {
         let (now, _) = page.time();
         time::label(now, page.pace())
     });
@@ -331,7 +332,7 @@ struct PlayAction {
 }
 
 fn play_action(page: PageContext) -> Memo<PlayAction> {
-    memo(move |_| {
+    Memo::new(move |_| {
         let (now, _) = page.time();
         let (name, path) = if page.is_playing() {
             ("Pause", PAUSE_ICON)

@@ -4,7 +4,6 @@
 //! A typed number can be obvious, interpreted (as when a unit is converted), or ambiguous. An
 //! ambiguous one counts as an answer only after the reader has chosen one of its meanings.
 
-use crate::web::dom::owned::memo;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use explainer::words::capitalised;
@@ -88,7 +87,7 @@ pub fn AnswerReading(
     on_choice: impl Fn(f64) + Clone + 'static,
     hidden: impl Fn() -> bool + Send + 'static,
 ) -> impl IntoView {
-    let meanings = memo(move |_| meanings(typed.reading.get()));
+    let meanings = Memo::new(move |_| meanings(typed.reading.get()));
     let choice = move |meaning: Meaning| {
         let on_choice = on_choice.clone();
         let words = meaning.words.clone();

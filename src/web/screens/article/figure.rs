@@ -11,7 +11,7 @@ use crate::state::steps::attempt;
 use crate::state::steps::described;
 use crate::web::dom::bind::Bound;
 use crate::web::dom::observers::in_window;
-use crate::web::dom::owned::{effect, memo};
+use crate::web::dom::owned::effect;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use crate::web::dom::visit::use_visit;
@@ -164,7 +164,7 @@ pub fn bind(section: &Bound, figure: Figure, chapter: Option<Chapter>) {
     let show = move || view! { <LiveFigure section=section.clone() figure chapter step /> };
     let content =
         move |is_near: bool| is_near.then(|| view! { <WithRun figure show=show.clone() /> });
-    place.fill(|| view! { <Remount on=memo(move |_| is_near.get()) children=content /> });
+    place.fill(|| view! { <Remount on=Memo::new(move |_| is_near.get()) children=content /> });
 }
 
 /// The live picture. While it exists, the prerendered text and controls of its section are bound to
@@ -227,7 +227,7 @@ fn Outcome(picture: Picture) -> impl IntoView {
     let page = use_page();
     let kind = if picture == Picture::Stage { PaneKind::Stage } else { PaneKind::Diagram };
     let pane = page.pane(Side::First, kind);
-    let text = memo(move |_| {
+    let text = Memo::new(move |_| {
         if page.attempt().is_none() || page.is_playing() {
             return String::new();
         }

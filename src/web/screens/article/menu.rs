@@ -4,7 +4,6 @@
 use super::chapter::Chapter;
 use super::figure::Article;
 use crate::web::dom::browser;
-use crate::web::dom::owned::memo;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use crate::web::tools::authoring::{self, Task};
@@ -27,7 +26,7 @@ pub fn MenuLines(
     };
     view! {
         <div class="menu-group">
-            <Remount on=memo(move |_| current.get()) children=of_chapter />
+            <Remount on=Memo::new(move |_| current.get()) children=of_chapter />
             <button type="button" on:click=add_figure>"Add this figure to my lecture"</button>
         </div>
         <button type="button" class="only-small" on:click=move |_| share()>"Share"</button>

@@ -14,7 +14,7 @@ use crate::learning::course::Course;
 use crate::markup::{address, handle};
 use crate::web::dom::bind::Bound;
 use crate::web::dom::observers::in_window;
-use crate::web::dom::owned::{Timer, effect, memo};
+use crate::web::dom::owned::{Timer, effect};
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use crate::web::dom::written::{self, Written};
@@ -261,7 +261,7 @@ fn Sharing(article: Article, presses: State<u32>) -> impl IntoView {
     };
     view! {
         <div class="contents">
-            <Remount on=memo(move |_| presses.get()) children=dialog />
+            <Remount on=Memo::new(move |_| presses.get()) children=dialog />
         </div>
     }
 }

@@ -2,7 +2,7 @@
 
 use super::commands::{SHORTCUTS, Shortcut};
 use crate::web::dom::bind::{Bound, body};
-use crate::web::dom::owned::{Timer, effect, memo};
+use crate::web::dom::owned::{Timer, effect};
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use crate::web::dom::{browser, site};
@@ -62,7 +62,7 @@ pub fn Overlays(open: State<Option<Overlay>>, bar: NodeRef<Div>) -> impl IntoVie
     };
     view! {
         <div class="contents">
-            <Remount on=memo(move |_| open.get()) children=content />
+            <Remount on=Memo::new(move |_| open.get()) children=content />
         </div>
     }
 }

@@ -14,7 +14,7 @@ use crate::slides::Part;
 use crate::state::slideshow::{Slideshow, set_slide_speed, slide_speed};
 use crate::state::steps::order;
 use crate::web::dom::browser::{self, field, object};
-use crate::web::dom::owned::{Timer, effect, keep, listen, memo};
+use crate::web::dom::owned::{Timer, effect, keep, listen};
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use crate::web::dom::{frame, site};
@@ -74,7 +74,7 @@ pub fn Projector() -> impl IntoView {
     effect(move || presenter.send_state());
 
     // The slide is rebuilt only when this changes.
-    let shown = memo(move |_| {
+    let shown = Memo::new(move |_| {
         remote.position().map(|position| (position.place, position.part, position.beat.page()))
     });
     let slide = move |shown: Option<(Place, Part, usize)>| {

@@ -13,7 +13,7 @@ use crate::state::steps::playing;
 use crate::state::steps::run_on;
 use crate::web::dom::bind::Bound;
 use crate::web::dom::observers::on_resize;
-use crate::web::dom::owned::{Timer, memo};
+use crate::web::dom::owned::Timer;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use crate::web::paint::canvas::Fit;
@@ -51,8 +51,8 @@ pub fn SlideView(remote: Remote, place: Place, part: Part, text_page: usize) -> 
     let slide =
         remote.page.with_untracked(|state| Slide::of(place.lesson, part, state.entry_of(step)))?;
     let language = language_of(place.lesson);
-    let is_what_if = memo(move |_| remote.with(Slideshow::is_what_if));
-    let panel = memo(move |_| remote.panel.get());
+    let is_what_if = Memo::new(move |_| remote.with(Slideshow::is_what_if));
+    let panel = Memo::new(move |_| remote.panel.get());
     let beside = move |panel| match (panel, part) {
         (Some(Panel::WhatIf), _) => view! { <WhatIfPanel remote step /> }.into_any(),
         (Some(Panel::Prose), Part::Step(_)) if step.has_run() => {
@@ -162,7 +162,7 @@ fn Pictures(remote: Remote, step: &'static Step) -> impl IntoView {
         page.studies().keep_current();
     }
     let gives_no_answer_away =
-        memo(move |_| step.ask.is_none() || remote.with(Slideshow::is_revealed));
+        Memo::new(move |_| step.ask.is_none() || remote.with(Slideshow::is_revealed));
     view! {
         <div class="pictures" node_ref=room style=("--fit", scale)>
             <StepPicture picture=step.picture fit=Fit::Place />
@@ -199,7 +199,7 @@ fn Foot(remote: Remote, step: &'static Step, slide: Slide) -> impl IntoView {
         return view! { <div class="slide-foot">{line}</div> }.into_any();
     }
     let language = page.place().and_then(|place| language_of(place.lesson));
-    let is_revealed = memo(move |_| remote.with(Slideshow::is_revealed));
+    let is_revealed = Memo::new(move |_| remote.with(Slideshow::is_revealed));
     let verdict = slide.verdict();
     let right = slide.right;
     let option = |(index, label): (usize, &'static str)| {
@@ -295,7 +295,7 @@ fn WhatIfResult(step: &'static Step) -> impl IntoView {
 #[component]
 fn StepRules(remote: Remote, step: &'static Step) -> impl IntoView {
     let is_explained =
-        memo(move |_| step.prompt().is_empty() || remote.with(Slideshow::is_revealed));
+        Memo::new(move |_| step.prompt().is_empty() || remote.with(Slideshow::is_revealed));
     view! {
         <div class="contents" on:change=release_focus>
             <Show when=move || is_explained.get()>
@@ -311,7 +311,7 @@ fn StepRules(remote: Remote, step: &'static Step) -> impl IntoView {
 fn StepProse(remote: Remote, step: &'static Step) -> impl IntoView {
     let readouts = move || remote.page.with_untracked(playing::outcome);
     let is_explained =
-        memo(move |_| step.prompt().is_empty() || remote.with(Slideshow::is_revealed));
+        Memo::new(move |_| step.prompt().is_empty() || remote.with(Slideshow::is_revealed));
     let text = move |is_explained| {
         let text = if is_explained { step.text } else { step.prompt() };
         view! { <Prose text readouts=readouts() /> }

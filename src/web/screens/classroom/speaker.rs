@@ -17,7 +17,7 @@ use crate::slides::{self, Kind, Part, Slide};
 use crate::state::slideshow::Position;
 use crate::state::steps::order;
 use crate::web::dom::browser::{self, field, object};
-use crate::web::dom::owned::{keep, listen, memo};
+use crate::web::dom::owned::{keep, listen};
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use crate::web::state::{PageContext, Place, use_page};
@@ -76,7 +76,7 @@ pub fn SpeakerScreen() -> impl IntoView {
         now_ms.set(browser::now_ms());
         time.set(time_of_day());
     }));
-    let hint = memo(move |_| match report.arrived_at.get() {
+    let hint = Memo::new(move |_| match report.arrived_at.get() {
         Some(at) if now_ms.get() - at > MAX_SILENCE_MS => {
             "The other window no longer presents a lesson."
         }
@@ -87,7 +87,7 @@ pub fn SpeakerScreen() -> impl IntoView {
              Present, then Notes."
         }
     });
-    let position = memo(move |_| report.position.get());
+    let position = Memo::new(move |_| report.position.get());
     let notes = |position| match position {
         Some(position) => view! { <SlideNotes position /> <NextSlide position /> }.into_any(),
         None => view! { <p>"Choose a lesson in the other window."</p> }.into_any(),

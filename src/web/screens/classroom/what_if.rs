@@ -7,7 +7,7 @@ use super::remote::{Panel, Remote};
 use crate::markup::{self, Words};
 use crate::state::slideshow::MOST_WHAT_IF_ACTIONS;
 use crate::web::dom::browser;
-use crate::web::dom::owned::{effect, listen, memo};
+use crate::web::dom::owned::{effect, listen};
 use crate::web::paint::canvas::place;
 use crate::web::state::{PageState, PaneHandle};
 use crate::web::widgets::actions::{HeldOffers, OfferButtons};
@@ -45,7 +45,7 @@ pub fn WhatIfPanel(remote: Remote, step: &'static Step) -> impl IntoView {
     };
     // The buttons for actions, without those that the step already has a control for.
     let held = HeldOffers::new();
-    let offers = memo(move |_| {
+    let offers = Memo::new(move |_| {
         let mut offers = if page.with(PageState::can_act) { held.offers.get() } else { Vec::new() };
         offers
             .retain(|offer| step.controls.iter().all(|control| control.target != offer.button.act));

@@ -11,7 +11,6 @@ use crate::state::own_figure::Times;
 use crate::web::dom::frame::{self, shows};
 use crate::web::dom::host::{self, send_event};
 use crate::web::dom::observers::Target;
-use crate::web::dom::owned::memo;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::{browser, site};
 use crate::web::state::{PageContext, use_page};
@@ -84,7 +83,7 @@ fn send_pictures(page: PageContext, host: &Window, times: Option<Times>) {
 fn LessonOrRun() -> impl IntoView {
     let page = use_page();
     // `None` while a lesson is shown. A change of topic rebuilds the content too.
-    let explored_topic = memo(move |_| {
+    let explored_topic = Memo::new(move |_| {
         let teaches = shows(Show::LESSON) && page.place().is_some();
         if teaches { None } else { Some(page.topic().to_string()) }
     });
@@ -115,12 +114,12 @@ fn Run() -> impl IntoView {
 #[component]
 fn Credit() -> impl IntoView {
     let page = use_page();
-    let title = memo(move |_| {
+    let title = Memo::new(move |_| {
         // Subscribes to the topic, which a lesson's next step may change.
         page.topic();
         page.meta().map_or("", |meta| meta.title).to_string()
     });
-    let address = memo(move |_| {
+    let address = Memo::new(move |_| {
         page.track();
         site::whole_site(&link::write(&page.link()))
     });

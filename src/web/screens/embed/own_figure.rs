@@ -13,7 +13,6 @@ use crate::state::readouts::{AuthorsResult, before_arrow};
 use crate::state::steps::described;
 use crate::web::dom::browser::field;
 use crate::web::dom::markup::markup;
-use crate::web::dom::owned::memo;
 use crate::web::dom::site::SiteLink;
 use crate::web::dom::{frame, host};
 use crate::web::paint::canvas::Fit;
@@ -117,8 +116,9 @@ fn Readouts(results: Vec<AuthorsResult>) -> impl IntoView {
     let names: Vec<_> = results.iter().map(|result| capitalised(&result.at_rest.name)).collect();
     let current = page.memo(move |state| readouts::shown_results(state, &results));
     let readout = |(index, name): (usize, String)| {
-        let shown =
-            memo(move |_| current.with(|results| results.get(index).cloned().unwrap_or_default()));
+        let shown = Memo::new(move |_| {
+            current.with(|results| results.get(index).cloned().unwrap_or_default())
+        });
         view! {
             <p aria-atomic="true">
                 <small>{name}</small>

@@ -7,7 +7,6 @@ use crate::exam::name::Name;
 use crate::exam::{Exam, question_id};
 use crate::web::dom::bind::body;
 use crate::web::dom::browser;
-use crate::web::dom::owned::memo;
 use crate::web::dom::signal::State;
 use crate::web::state::work::{change_work, with_work, with_work_untracked};
 use crate::web::widgets::exercise::Question;
@@ -64,7 +63,7 @@ impl Work {
     pub fn resume(exam: &Exam, student: Student, questions: Vec<Drawn>) -> Work {
         let Student { name, id } = student;
         let homework = exam.homework();
-        let hand_in = memo(move |_| {
+        let hand_in = Memo::new(move |_| {
             let stored = HandIn::read(&with_work(|store| store.body(id))).unwrap_or_default();
             let replies = replies(&stored, &questions);
             HandIn { name: name.clone(), homework: homework.clone(), replies, ..stored }

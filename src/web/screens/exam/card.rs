@@ -5,7 +5,7 @@ use super::quiz::QuizExport;
 use super::secrecy::{SecretWarning, fresh_secret};
 use super::{NO_PROOF, fresh_seed, sentence};
 use crate::exam::{Exam, Page, paper, read_students, read_title};
-use crate::web::dom::owned::{Tasks, effect, memo};
+use crate::web::dom::owned::{Tasks, effect};
 use crate::web::dom::signal::State;
 use crate::web::dom::{browser, site};
 use crate::web::state::arrival::open_anew;
@@ -14,7 +14,7 @@ use leptos::prelude::*;
 
 #[component]
 pub fn ExamCard(exam: State<Exam>, heading: NodeRef<html::H2>) -> impl IntoView {
-    let size = memo(move |_| {
+    let size = Memo::new(move |_| {
         let exam = exam.get();
         if exam.exercises.is_empty() { "No questions yet".into() } else { exam.size() }
     });
@@ -111,7 +111,7 @@ fn OnPaper(exam: State<Exam>, students_mistake: State<Option<String>>) -> impl I
     let why_unprintable =
         move || students_mistake.get().or_else(|| paper::check(&exam.get()).err());
     let is_hindered = move || why_unprintable().is_some();
-    let message = memo(move |_| {
+    let message = Memo::new(move |_| {
         // An exam that has no exercises yet cannot be printed, but that is not worth a message.
         let is_empty = exam.get().exercises.is_empty();
         let why = if is_empty { students_mistake.get() } else { why_unprintable() };

@@ -5,7 +5,7 @@ use super::card::ExamCard;
 use crate::exam::{Exam, Page, minutes_for};
 use crate::markup::address::topic_thumbnail;
 use crate::web::dom::browser;
-use crate::web::dom::owned::{effect, memo};
+use crate::web::dom::owned::effect;
 use crate::web::dom::signal::State;
 use crate::web::dom::site::Thumbnail;
 use crate::web::loading::topics;
@@ -51,7 +51,7 @@ pub fn ChoicePage(exam: Exam, built_in: &'static [Exercise]) -> impl IntoView {
 /// A button that jumps to the exam's card. On a phone, that card is below the long list.
 #[component]
 fn Shortcut(exam: State<Exam>, card_heading: NodeRef<html::H2>) -> impl IntoView {
-    let size = memo(move |_| exam.get().size());
+    let size = Memo::new(move |_| exam.get().size());
     let go_on = move |_| {
         if let Some(heading) = card_heading.get_untracked() {
             let _ = heading.focus();
@@ -114,7 +114,7 @@ fn ExerciseList(exam: State<Exam>, exercises: Vec<Exercise>) -> impl IntoView {
 fn ExerciseRow(exam: State<Exam>, exercise: Exercise) -> impl IntoView {
     let trial = link::write(&url::with_exercises(PRACTICE, [&exercise]));
     let trial_label = format!("Try “{}” in a new tab", exercise.title);
-    let number = memo({
+    let number = Memo::new({
         let exercise = exercise.clone();
         move |_| {
             let index = exam.get().exercises.iter().position(|chosen| *chosen == exercise);
@@ -138,7 +138,7 @@ fn ExerciseRow(exam: State<Exam>, exercise: Exercise) -> impl IntoView {
 #[component]
 fn Checkbox(exam: State<Exam>, exercises: Vec<Exercise>) -> impl IntoView {
     let total = exercises.len();
-    let chosen = memo({
+    let chosen = Memo::new({
         let exercises = exercises.clone();
         move |_| exam.get().exercises.iter().filter(|exercise| exercises.contains(exercise)).count()
     });

@@ -8,7 +8,7 @@ use super::{Alert, Head, sentence};
 use crate::exam::hand_in::HandIn;
 use crate::exam::name::Name;
 use crate::exam::{Exam, seeds};
-use crate::web::dom::owned::{effect, memo};
+use crate::web::dom::owned::effect;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use crate::web::state::work::with_work;
@@ -30,7 +30,7 @@ pub fn HomeworkPage(exam: Exam) -> impl IntoView {
     let title = exam.heading().to_string();
     let size = sentence(&exam.size());
     let present: Present = State::new(None);
-    let student = memo(move |_| present.get());
+    let student = Memo::new(move |_| present.get());
     let content = move |student| match student {
         None => view! {
             <KnownStudents code=exam.code() present />
@@ -52,7 +52,7 @@ pub fn HomeworkPage(exam: Exam) -> impl IntoView {
 /// A button for each student who has begun this homework in this browser.
 #[component]
 fn KnownStudents(code: String, present: Present) -> impl IntoView {
-    let students = memo(move |_| with_work(|store| store.students(&code)));
+    let students = Memo::new(move |_| with_work(|store| store.students(&code)));
     let row = move |(name, item): (Name, Item)| {
         let id = item.id;
         let label = format!("Remove the answers of {}", name.as_str());
@@ -225,7 +225,7 @@ fn AnsweredCard(index: usize, question: Arc<Question>, work: Work) -> impl IntoV
         shown.set(answer);
         work.answer(index, answer);
     });
-    let version = memo(move |_| changes_elsewhere.get());
+    let version = Memo::new(move |_| changes_elsewhere.get());
     let card = move |_| {
         view! { <HomeworkCard question=question.clone() given=shown.get_untracked() on_answer /> }
     };
@@ -238,11 +238,11 @@ fn AnsweredCard(index: usize, question: Arc<Question>, work: Work) -> impl IntoV
 
 #[component]
 fn HandInCard(#[prop(into)] title: String, work: Work) -> impl IntoView {
-    let progress = memo(move |_| {
+    let progress = Memo::new(move |_| {
         let hand_in = work.hand_in.get();
         format!("{} of {} answered", hand_in.answered(), hand_in.replies.len())
     });
-    let reminder = memo(move |_| about_unanswered(&work.hand_in.get()));
+    let reminder = Memo::new(move |_| about_unanswered(&work.hand_in.get()));
     view! {
         <div class="exam-card exam-hand-in">
             <h2 prop:textContent=progress />

@@ -7,7 +7,7 @@ use crate::exam::seeds::{Deck, Medium};
 use crate::exam::still::Still;
 use crate::exam::{Exam, Runnable};
 use crate::export::png;
-use crate::web::dom::owned::{effect, memo};
+use crate::web::dom::owned::effect;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use crate::web::tools::export::hidden_canvas::HiddenCanvas;
@@ -41,7 +41,7 @@ pub fn QuizExport(exam: State<Exam>) -> impl IntoView {
     let requested_format = State::new(None);
     let chosen_variants = State::new(MOST_VARIANTS);
     let most = move || most_variants(&exam.get());
-    let variants = memo(move |_| chosen_variants.get().min(most()));
+    let variants = Memo::new(move |_| chosen_variants.get().min(most()));
     // A file that waits to be saved is dropped when the exam changes.
     effect(move || {
         exam.get();
@@ -54,7 +54,7 @@ pub fn QuizExport(exam: State<Exam>) -> impl IntoView {
     let is_invalid = move || exam.get().check().is_err();
     let request = move |format| move |_| _ = requested_format.set(Some(format));
 
-    let order = memo(move |_| Some((requested_format.get()?, variants.get())));
+    let order = Memo::new(move |_| Some((requested_format.get()?, variants.get())));
     let download = move |(format, variants): (Format, usize)| {
         let exam = exam.get_untracked();
         let total = variants * exam.exercises.len();

@@ -12,7 +12,6 @@ use crate::state::explore::asking;
 use crate::state::explore::comparing;
 use crate::state::explore::story;
 use crate::web::dom::browser;
-use crate::web::dom::owned::memo;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use crate::web::state::{PageState, use_page};
@@ -136,7 +135,7 @@ fn has_nothing_to_play(state: &PageState) -> bool {
 fn StoryButton() -> impl IntoView {
     let page = use_page();
     let story = page.with_untracked(|state| state.question()?.story.as_ref())?;
-    let label = memo(move |_| page.extras().with(|run| story.label(run)).unwrap_or_default());
+    let label = Memo::new(move |_| page.extras().with(|run| story.label(run)).unwrap_or_default());
     let play = move |_| page.update(story::play_story);
     Some(view! { <button type="button" class="story" prop:textContent=label on:click=play /> })
 }
@@ -147,7 +146,7 @@ fn StoryButton() -> impl IntoView {
 fn AskedButton(action: &'static Action) -> impl IntoView {
     let page = use_page();
     page.with_untracked(|state| action.button(state.extras()?))?;
-    let button = memo(move |before: Option<&Button>| {
+    let button = Memo::new(move |before: Option<&Button>| {
         let now = page.with(|state| action.button(state.extras()?)).unwrap_or_default();
         match before {
             Some(before) if now.label.is_empty() => Button { command: None, ..before.clone() },

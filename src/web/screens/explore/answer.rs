@@ -6,7 +6,6 @@
 
 use crate::state::explore::asking;
 use crate::web::dom::browser;
-use crate::web::dom::owned::memo;
 use crate::web::dom::remount::Remount;
 use crate::web::state::{PageState, use_page};
 use crate::web::widgets::question_chart::{Charted, QuestionChart};
@@ -28,7 +27,7 @@ struct Control {
 impl Control {
     fn new(question: &'static Question, setting: &'static Setting) -> Control {
         let page = use_page();
-        let scale = memo(move |before: Option<&Option<Scale>>| {
+        let scale = Memo::new(move |before: Option<&Option<Scale>>| {
             page.with(|state| {
                 Scale::of(
                     question,
@@ -67,7 +66,7 @@ pub fn Answer(question: &'static Question) -> impl IntoView {
     let height = with_chart.iter().map(Control::chart_height).max();
 
     let touched = page.memo(asking::charted_key);
-    let charted = memo(move |_| {
+    let charted = Memo::new(move |_| {
         let effective = with_chart
             .iter()
             .filter_map(|&Control { setting, scale }| {

@@ -1,6 +1,5 @@
 //! The field that finds one of a topic's settings.
 
-use crate::web::dom::owned::memo;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use crate::web::state::{FoundSetting, finding, use_page};
@@ -20,7 +19,7 @@ pub fn SettingFinder() -> impl IntoView {
         return None;
     }
     let draft = State::new(String::new());
-    let query = memo(move |_| draft.get());
+    let query = Memo::new(move |_| draft.get());
     let find = move |query: &str| page.with_untracked(|state| finding::find_settings(state, query));
     let go = move |found: FoundSetting| {
         draft.set(String::new());

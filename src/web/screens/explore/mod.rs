@@ -17,7 +17,6 @@ mod undo;
 
 use crate::markup::address;
 use crate::state::steps::navigation;
-use crate::web::dom::owned::memo;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::site;
 use crate::web::state::{PageState, Place, Tab, use_page, way_back};
@@ -41,7 +40,7 @@ pub fn ExploreScreen() -> impl IntoView {
         timeline: ViewFn::from(move || view! { <TimelineMarks breaking /> }),
     });
     // The lesson step that the reader has left in order to explore its run, if any.
-    let waiting_place = memo(move |_| page.waiting_place());
+    let waiting_place = Memo::new(move |_| page.waiting_place());
     // The picture stays pinned in view while the reader adjusts settings. A calculator's text tab
     // pins it like its sliders do, so that the tabs do not move when the reader switches.
     let is_adjusting = move || match page.layout.tab.get() {

@@ -7,7 +7,6 @@ use super::paths::Paths;
 use super::progress::{MissedPredictions, PracticeLinks, StoredProgress};
 use crate::front::courses::Courses;
 use crate::learning::course::{self, NAME_KEY, TEXT_KEY};
-use crate::web::dom::owned::memo;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use crate::web::loading::Lazy;
@@ -65,7 +64,7 @@ fn Content(link: Link, courses: &'static Courses<'static>) -> impl IntoView {
 fn Overview(courses: &'static Courses<'static>, unknown_name: Option<String>) -> impl IntoView {
     let problem = unknown_name.map(|name| format!("There is no course “{name}”. These are ours."));
     // Erasing, Undo, a file or another tab may change the progress.
-    let progress = memo(|_| with_work(|store| store.body(Id::PROGRESS)));
+    let progress = Memo::new(|_| with_work(|store| store.body(Id::PROGRESS)));
     let content = move |_| {
         view! {
             <PracticeLinks />

@@ -7,7 +7,7 @@ use crate::state::Topic;
 use crate::web::dom::bind::Bound;
 use crate::web::dom::browser;
 use crate::web::dom::observers::{on_screen, was_seen};
-use crate::web::dom::owned::{effect, memo};
+use crate::web::dom::owned::effect;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use crate::web::loading::{Lazy, Missing, topics};
@@ -30,7 +30,7 @@ const PHONE_WIDTH: f32 = 560.0;
 pub fn bind(place: Bound, figure: &'static Figure, bind_controls: Rc<dyn Fn(&Bound)>) {
     let live_place = place.find(handle::LIVE_PLACE);
     let was_seen = was_seen(&live_place);
-    let is_due = memo(move |_| was_seen.get());
+    let is_due = Memo::new(move |_| was_seen.get());
     let percent = State::new(None);
     let load = move || open(figure, percent);
     let show = move |opened| {

@@ -8,7 +8,7 @@ use crate::front::figures::GROWTH;
 use crate::markup::handle;
 use crate::web::dom::bind::Bound;
 use crate::web::dom::markup;
-use crate::web::dom::owned::{effect, memo};
+use crate::web::dom::owned::effect;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use crate::web::dom::site;
@@ -63,7 +63,7 @@ fn follow_slider(stops: Vec<u32>, stop: State<usize>) {
 #[component]
 fn TopicLinks() -> impl IntoView {
     let page = use_page();
-    let html = memo(move |_| {
+    let html = Memo::new(move |_| {
         page.pane(Side::First, PaneKind::Stage).with_scene(|_, scene| {
             component_links::over(scene, |topic| Some(topics::find(topic)?.label().title)).written()
         })

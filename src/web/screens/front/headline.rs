@@ -6,7 +6,6 @@ use crate::front::figures::Headline;
 use crate::markup::handle;
 use crate::web::dom::bind::Bound;
 use crate::web::dom::browser;
-use crate::web::dom::owned::memo;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use crate::web::state::{PageState, use_page};
@@ -67,7 +66,7 @@ fn act(state: &mut PageState, action: &str, label: &str) {
 /// figure that plays by itself must not interrupt them.
 fn announce_while_focused(place: &Bound) {
     let has_focus = State::new(false);
-    let is_announced = memo(move |_| has_focus.get());
+    let is_announced = Memo::new(move |_| has_focus.get());
     place
         .on(ev::focusin, move |_| _ = has_focus.set(true))
         .on(ev::focusout, move |_| _ = has_focus.set(false));

@@ -12,7 +12,6 @@ mod turn;
 use crate::learning::round::{Round, Turn, worth_asking};
 use crate::markup::tag;
 use crate::markup::top_bar::Slots;
-use crate::web::dom::owned::memo;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use crate::web::dom::{browser, frame};
@@ -137,7 +136,7 @@ fn SingleExercise(exercise: Exercise, seed: u64) -> impl IntoView {
             <a class="way-out" href="#/practice">"More practice"</a>
         </TopBar>
         <main>
-            <Remount on=memo(move |_| seed.get()) children=ask />
+            <Remount on=Memo::new(move |_| seed.get()) children=ask />
         </main>
     }
 }

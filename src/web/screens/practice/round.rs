@@ -11,7 +11,7 @@ use crate::learning::round::{Reply, Round};
 use crate::markup::icon;
 use crate::web::dom::browser;
 use crate::web::dom::markup::markup;
-use crate::web::dom::owned::{effect, memo};
+use crate::web::dom::owned::effect;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use crate::web::dom::storage::Store;
@@ -55,7 +55,7 @@ pub fn RoundPage(link: Link, round: Round, built_in: &'static [Exercise]) -> imp
             Store::Tab.set(&stored, &round.get().write());
         }
     });
-    let label = memo(move |_| {
+    let label = Memo::new(move |_| {
         let is_last = round.get().is_at_last();
         if is_last { "See how it went" } else { "Next question" }
     });
@@ -68,10 +68,10 @@ pub fn RoundPage(link: Link, round: Round, built_in: &'static [Exercise]) -> imp
         ask_another: Callback::new(move |()| {
             change(round, |round| round.ask_another(fresh_seed()))
         }),
-        returns: memo(move |_| round.get().returns()),
+        returns: Memo::new(move |_| round.get().returns()),
     };
     // The content is rebuilt when the round moves on to another question.
-    let place = memo(move |_| round.get().place);
+    let place = Memo::new(move |_| round.get().place);
     let content = move |_| {
         let round = round.get_untracked();
         if let Some(turn) = round.current().cloned() {
@@ -117,8 +117,8 @@ fn record(round: State<Round>, reply: Reply) {
 #[component]
 fn Marks(round: State<Round>) -> impl IntoView {
     let replies =
-        memo(move |_| round.get().turns.iter().map(|turn| turn.reply).collect::<Vec<_>>());
-    let place = memo(move |_| round.get().place);
+        Memo::new(move |_| round.get().turns.iter().map(|turn| turn.reply).collect::<Vec<_>>());
+    let place = Memo::new(move |_| round.get().place);
     let total = move || replies.with(Vec::len);
     let is_open = move || place.get() < total();
     let class_of =

@@ -7,7 +7,7 @@
 
 use super::desk::{Desk, use_desk};
 use crate::learning::writing::Writing;
-use crate::web::dom::owned::{effect, memo};
+use crate::web::dom::owned::effect;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::{State, Trigger};
 use crate::web::dom::visit::use_visit;
@@ -234,7 +234,7 @@ where
     F: Fn(Rc<StepRun>, DraftStep) -> V + 'static,
 {
     let checker = expect_context::<Checker>();
-    let ready = memo(move |_| checker.ready_run_key.get());
+    let ready = Memo::new(move |_| checker.ready_run_key.get());
     let content = move |_| checker.selected().map(|(run, step)| children(run, step));
     view! {
         <div class="contents">

@@ -3,7 +3,6 @@
 use super::checker::Checker;
 use super::desk::use_desk;
 use crate::web::dom::browser;
-use crate::web::dom::owned::memo;
 use crate::web::dom::remount::Remount;
 use leptos::prelude::*;
 use teaching::lesson::draft::LineError;
@@ -16,7 +15,7 @@ pub fn Mistakes() -> impl IntoView {
     // An empty lecture lists no mistakes, since its page already says how to add slides.
     let is_begun =
         move || desk.with(|writing| writing.draft().is_err() || !writing.steps().is_empty());
-    let faults = memo(move |_| if is_begun() { checker.faults() } else { Vec::new() });
+    let faults = Memo::new(move |_| if is_begun() { checker.faults() } else { Vec::new() });
     let item = move |(line, why): LineError| {
         let Some(index) = desk.with_untracked(|writing| writing.step_at_line(line)) else {
             return view! { <li><b>{format!("Line {line}")}</b> {format!(": {why}.")}</li> }
@@ -50,7 +49,7 @@ pub fn MistakesOfSlide() -> impl IntoView {
     let checker = expect_context::<Checker>();
     let is_selected =
         move |line| desk.with(|writing| writing.step_at_line(line) == Some(writing.selected));
-    let faults = memo(move |_| {
+    let faults = Memo::new(move |_| {
         checker.faults().into_iter().filter(|(line, _)| is_selected(*line)).collect::<Vec<_>>()
     });
     let item = |(_, why): LineError| view! { <li>{explainer::words::capitalised(&why)} "."</li> };

@@ -24,7 +24,6 @@ mod step_form;
 pub mod way_back;
 
 use crate::learning::writing;
-use crate::web::dom::owned::memo;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::{frame, hosting, notice};
 use crate::web::loading::Lazy;
@@ -88,7 +87,7 @@ pub fn LectureScreen() -> impl IntoView {
 #[component]
 pub fn WritingPanel() -> impl IntoView {
     let page = use_page();
-    let is_open = memo(move |_| page.layout.tab.get() == Tab::Writing);
+    let is_open = Memo::new(move |_| page.layout.tab.get() == Tab::Writing);
     let editor = || {
         view! {
             <div class="contents">

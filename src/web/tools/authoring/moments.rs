@@ -4,7 +4,6 @@
 use super::checker::Checker;
 use super::commands::{step_on_screen, tell_author};
 use super::desk::use_desk;
-use crate::web::dom::owned::memo;
 use crate::web::dom::signal::State;
 use crate::web::state::use_page;
 use explainer::Parts;
@@ -19,7 +18,7 @@ pub fn Moments(topic: String, until: Micros) -> impl IntoView {
     let page = use_page();
     let desk = use_desk();
     let is_playable = page.with_untracked(|state| state.run().is_playable());
-    let span = memo(move |_| {
+    let span = Memo::new(move |_| {
         desk.with(|writing| writing.step().as_ref().map(span_in_words)).unwrap_or_default()
     });
     let begin = move |_| {

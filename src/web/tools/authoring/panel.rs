@@ -8,7 +8,6 @@ use super::mistakes::MistakesOfSlide;
 use super::step_form::StepForm;
 use crate::learning::writing::Writing;
 use crate::web::dom::browser;
-use crate::web::dom::owned::memo;
 use crate::web::dom::remount::Remount;
 use leptos::ev;
 use leptos::prelude::*;
@@ -19,7 +18,7 @@ pub fn SlidePanel() -> impl IntoView {
     let desk = use_desk();
     desk.follow_storage();
     provide_context(Checker::start(desk));
-    let version = memo(move |_| desk.form_version());
+    let version = Memo::new(move |_| desk.form_version());
     let form = move |_| {
         let Some(step) = desk.with_untracked(Writing::step).filter(DraftStep::has_run) else {
             let hint = "In your lecture, choose a slide with a simulation.";

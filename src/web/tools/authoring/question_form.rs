@@ -8,7 +8,6 @@ use super::checker::Checker;
 use super::desk::{Desk, NewField, use_desk};
 use super::fields::{SelectField, TextArea, focused_if_new, named_readouts, readout_option};
 use crate::learning::writing::question;
-use crate::web::dom::owned::memo;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use explainer::Readout;
@@ -61,7 +60,7 @@ fn suggested_readout(readouts: &[Readout], fact: &Fact<String>) -> Option<Readou
 pub fn QuestionForm(step: DraftStep) -> impl IntoView {
     let checker = expect_context::<Checker>();
     let key = step.question.as_ref().map(|question| question.readout.clone()).unwrap_or_default();
-    let readouts = memo(move |_| {
+    let readouts = Memo::new(move |_| {
         checker.selected().map(|(run, _)| named_readouts(&run, &key)).unwrap_or_default()
     });
     let words = view! { <Words step=step.clone() /> };
@@ -77,7 +76,7 @@ pub fn QuestionForm(step: DraftStep) -> impl IntoView {
 fn Words(step: DraftStep) -> impl IntoView {
     let desk = use_desk();
     let checker = expect_context::<Checker>();
-    let second_wording = memo(move |_| {
+    let second_wording = Memo::new(move |_| {
         // Once the run is there, so are the topic's built-in wordings.
         checker.selected()?;
         desk.with(|writing| {
@@ -106,7 +105,7 @@ fn Words(step: DraftStep) -> impl IntoView {
 #[component]
 fn AddAnswers(fact: Fact<String>, readouts: Memo<Vec<Readout>>) -> impl IntoView {
     let desk = use_desk();
-    let suggested = memo(move |_| suggested_readout(&readouts.get(), &fact));
+    let suggested = Memo::new(move |_| suggested_readout(&readouts.get(), &fact));
     let add = move |_| {
         let Some(readout) = suggested.get_untracked() else { return };
         let choices = suggested_choices(desk, &readout);
@@ -127,7 +126,7 @@ fn Answers(question: Question, readouts: Memo<Vec<Readout>>) -> impl IntoView {
     let desk = use_desk();
     let Question { choices, readout: key, .. } = question;
     let chosen = key.clone();
-    let answer = memo(move |_| readouts.get().into_iter().find(|readout| readout.key == key));
+    let answer = Memo::new(move |_| readouts.get().into_iter().find(|readout| readout.key == key));
     let set_readout = Callback::new(move |key: String| {
         let readouts = readouts.get_untracked();
         let Some(readout) = readouts.iter().find(|readout| readout.key == key) else { return };
@@ -194,7 +193,7 @@ fn NoChoices(answer: Memo<Option<Readout>>) -> impl IntoView {
 fn Choices(choices: Vec<Choice>, answer: Memo<Option<Readout>>) -> impl IntoView {
     let desk = use_desk();
     let has_room = choices.len() < own::MOST_CHOICES;
-    let right = memo(move |_| {
+    let right = Memo::new(move |_| {
         let truth = answer.get()?.value?;
         let question = desk.with(|writing| writing.step()?.question)?;
         nearest(question.choices.iter().map(|choice| choice.value), truth)

@@ -5,7 +5,7 @@
 //! paste; the cells that are evidence for the chosen finding are highlighted ("lit").
 
 use crate::web::dom::bind::{Bound, target_of};
-use crate::web::dom::owned::{Timer, effect, memo};
+use crate::web::dom::owned::{Timer, effect};
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use crate::web::dom::site::SiteLink;
@@ -55,7 +55,7 @@ pub fn PasteEcho(
     let rows = lines.into_iter().map(|shown| line(shown, &fields)).collect_view();
     let paste = NodeRef::new();
     let pointing = State::new(Pointing::Nowhere);
-    let meaning = memo(move |_| fields.get(pointing.get().field()?).copied());
+    let meaning = Memo::new(move |_| fields.get(pointing.get().field()?).copied());
     let lit_cells = move || format!("[data-lit-by~='{}']", chosen.get());
     flag_matches(paste, "data-lit", lit_cells);
     flag_matches(paste, "data-quoted", move || format!("[data-quoted-by~='{}']", chosen.get()));

@@ -13,7 +13,7 @@ use crate::markup::address::topic_thumbnail;
 use crate::recognition;
 use crate::state::explore::imported;
 use crate::web::dom::browser;
-use crate::web::dom::owned::{Timer, memo};
+use crate::web::dom::owned::Timer;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::site::Thumbnail;
 use crate::web::state::use_page;
@@ -89,7 +89,7 @@ fn Outcome(importer: Importer, on_edit: Callback<()>) -> impl IntoView {
     let interpretation =
         Memo::new_with_compare(move |_| importer.interpretation.get(), |_, _| true);
     let on_choose = move |choice| importer.choose(choice);
-    let version = memo(move |_| importer.version());
+    let version = Memo::new(move |_| importer.version());
     let result = move |_| {
         importer.with(|job| {
             // A refusal appears below the form, where it may be out of sight.

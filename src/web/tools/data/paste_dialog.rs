@@ -9,7 +9,7 @@ use super::{PRIVACY, TITLE};
 use crate::explainers::{READING, Reading};
 use crate::markup::address::topic_thumbnail;
 use crate::recognition::{self, Offer, Way};
-use crate::web::dom::owned::{Tasks, Timer, memo};
+use crate::web::dom::owned::{Tasks, Timer};
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use crate::web::dom::site::Thumbnail;
@@ -128,7 +128,7 @@ fn PasteDialog(initial_source: Option<Source>, carrier: Carrier) -> impl IntoVie
             Err(why) => view! { <p>{why}</p> }.into_any(),
         })
     };
-    let version = memo(move |_| version.get());
+    let version = Memo::new(move |_| version.get());
     view! {
         <Modal node_ref=dialog label=TITLE on_close attr:class="data-door">
             <Sheet title=TITLE on_close>

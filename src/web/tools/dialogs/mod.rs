@@ -5,7 +5,7 @@ mod lessons;
 mod share;
 mod shortcuts;
 
-use crate::web::dom::owned::{effect, memo};
+use crate::web::dom::owned::effect;
 use crate::web::dom::remount::Remount;
 use crate::web::loading::Lazy;
 use crate::web::state::{Dialog, Host, PageContext, use_page};
@@ -22,7 +22,7 @@ use wasm_split_helpers::{SplitLoaderError, wasm_split};
 #[component]
 pub fn Dialogs() -> impl IntoView {
     let page = use_page();
-    let open_dialog = memo(move |_| page.layout.dialog.get());
+    let open_dialog = Memo::new(move |_| page.layout.dialog.get());
     let on_close = move || _ = page.layout.dialog.set(None);
     let node_ref = NodeRef::<leptos::html::Dialog>::new();
     let sheet = move |dialog: Option<Dialog>| {
@@ -56,7 +56,7 @@ pub fn Dialogs() -> impl IntoView {
 #[component]
 pub fn LazyDialogs() -> impl IntoView {
     let page = use_page();
-    let was_opened = memo(move |before: Option<&bool>| {
+    let was_opened = Memo::new(move |before: Option<&bool>| {
         before == Some(&true) || page.layout.dialog.get().is_some()
     });
     view! {

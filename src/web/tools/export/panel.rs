@@ -6,7 +6,6 @@ use super::film_tab::FilmTab;
 use super::picture_tab::PictureTab;
 use super::readouts_tab::ReadoutsTab;
 use super::state::Export;
-use crate::web::dom::owned::memo;
 use crate::web::dom::remount::Remount;
 use crate::web::state::use_page;
 use crate::web::widgets::qr::QrCode;
@@ -52,7 +51,7 @@ pub fn Panel(first_tab: Option<Tab>) -> impl IntoView {
         <h3>"Export"</h3>
         <div class="seg wrap" role="group" aria-label="Export">{buttons.collect_view()}</div>
         <div class="take">
-            <Remount on=memo(move |_| open_tab.get()) children=content />
+            <Remount on=Memo::new(move |_| open_tab.get()) children=content />
         </div>
         <p role="status" prop:textContent=move || export.status.get() />
     }

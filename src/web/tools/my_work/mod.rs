@@ -8,7 +8,6 @@ use super::authoring::{self, Task};
 use crate::markup::top_bar::{MyWork, Slots, to_all_topics, to_practice};
 use crate::markup::{fragment, tag};
 use crate::web::dom::browser;
-use crate::web::dom::owned::memo;
 use crate::web::dom::remount::Remount;
 use crate::web::loading::Lazy;
 use crate::web::state::work::{Durability, with_work};
@@ -38,7 +37,7 @@ pub fn MyWorkScreen() -> impl IntoView {
 fn MyWorkPage() -> impl IntoView {
     browser::set_title(&format!("{TITLE} · Moving Parts"));
     browser::scroll_to(0.0);
-    let rows = memo(|_| with_work(Row::all));
+    let rows = Memo::new(|_| with_work(Row::all));
     let is_empty = move || rows.with(Vec::is_empty);
     let list =
         |rows: Vec<Row>| rows.into_iter().map(|row| view! { <ItemRow row /> }).collect_view();

@@ -5,7 +5,7 @@ use crate::markup::algorithm::{self, DECIDED, RAN};
 use crate::markup::handle;
 use crate::state::steps::walkthrough;
 use crate::web::dom::bind::Bound;
-use crate::web::dom::owned::{effect, memo};
+use crate::web::dom::owned::effect;
 use crate::web::dom::signal::State;
 use crate::web::state::PageContext;
 use draw::scene::Subject;
@@ -136,8 +136,9 @@ impl Stepper {
             page.update(|state| walkthrough::follow_actor(state, &walkthrough, &word));
         });
         list.flag("hidden", move || !self.with(|cursor| cursor.has_several_actors()));
-        let options = memo(move |_| self.with(|cursor| algorithm::actor_options(cursor).written()));
-        let only_actor = memo(move |_| self.progress.get().only);
+        let options =
+            Memo::new(move |_| self.with(|cursor| algorithm::actor_options(cursor).written()));
+        let only_actor = Memo::new(move |_| self.progress.get().only);
         effect(move || {
             let Some(element) = list.element() else { return };
             let options = options.get();

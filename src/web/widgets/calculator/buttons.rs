@@ -7,7 +7,7 @@ use super::editor::{Editor, use_editor};
 use crate::markup::drawing;
 use crate::web::dom::browser;
 use crate::web::dom::markup::markup;
-use crate::web::dom::owned::{Tasks, Timer, memo};
+use crate::web::dom::owned::{Tasks, Timer};
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use crate::web::state::{PageState, use_page};
@@ -36,7 +36,7 @@ pub fn WritingButton(write: impl Fn(Editor) + 'static, children: Children) -> im
 #[component]
 pub fn Questions() -> impl IntoView {
     let editor = use_editor();
-    let questions = memo(move |_| {
+    let questions = Memo::new(move |_| {
         let content = editor.content();
         let notes = content.notes.iter().enumerate();
         notes

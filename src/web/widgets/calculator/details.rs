@@ -3,7 +3,6 @@
 //! The editor's content is a `Page`: the text, and a `Note` for each line with its result or error.
 
 use super::editor::use_editor;
-use crate::web::dom::owned::memo;
 use crate::web::dom::remount::Remount;
 use crate::web::state::use_page;
 use explainer::page::Piece;
@@ -31,14 +30,14 @@ pub fn Details(class: &'static str) -> impl IntoView {
     let editor = use_editor();
     // The paragraphs are rebuilt only when these inputs change. They include the results of other
     // lines, but not their ranges, which change with every random sample.
-    let inputs = memo(move |_| {
+    let inputs = Memo::new(move |_| {
         let content = editor.content();
         let selected = editor.selected_line().map(|line| (line, content.notes.get(line).cloned()));
         let results: Vec<_> =
             content.notes.iter().map(|note| (note.result.clone(), note.error.clone())).collect();
         (selected, content.text.clone(), results)
     });
-    let paragraphs = memo(move |_| {
+    let paragraphs = Memo::new(move |_| {
         let line = inputs.with(|(selected, ..)| selected.as_ref().map(|(line, _)| *line));
         let content = untrack(|| editor.content());
         page.with_untracked(|state| details(state.edited_run(), &content, line))
@@ -54,7 +53,7 @@ pub fn Details(class: &'static str) -> impl IntoView {
 #[component]
 pub fn Problems() -> impl IntoView {
     let editor = use_editor();
-    let paragraphs = memo(move |_| problems(&editor.content()));
+    let paragraphs = Memo::new(move |_| problems(&editor.content()));
     view! {
         <div class="pad-problems">
             <Paragraphs paragraphs />

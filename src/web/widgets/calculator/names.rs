@@ -4,7 +4,7 @@
 use super::editor::{Editor, use_editor};
 use crate::state::completion::Completion;
 use crate::web::dom::browser;
-use crate::web::dom::owned::{Timer, effect, listen, memo};
+use crate::web::dom::owned::{Timer, effect, listen};
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use crate::web::state::{PageContext, use_page};
@@ -99,7 +99,7 @@ fn option_id(nth: usize) -> String {
 
 #[component]
 pub fn NameList(names: Autocomplete) -> impl IntoView {
-    let matches = memo(move |_| names.completion.get().names);
+    let matches = Memo::new(move |_| names.completion.get().names);
     // A button may change the text while the field keeps the focus.
     listen(&document(), ev::click, move |_| names.close());
     let list = NodeRef::<html::Div>::new();

@@ -8,7 +8,6 @@ use super::names::{Autocomplete, LIST_ID, NameList};
 use super::roles::{self, RoleButtons};
 use super::rows::{self, Line};
 use crate::state::editor;
-use crate::web::dom::owned::memo;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::rows::bind_rows;
 use crate::web::dom::signal::State;
@@ -61,7 +60,7 @@ pub fn Heading() -> impl IntoView {
 fn PutBackButton() -> impl IntoView {
     let page = use_page();
     let editor = use_editor();
-    let replaced = memo(move |_| {
+    let replaced = Memo::new(move |_| {
         // Subscribes to changes of either run.
         page.input_changes();
         editor.own_lines.replaced(&editor.content().text)
@@ -92,7 +91,7 @@ pub fn Paper() -> impl IntoView {
     let scrolled =
         move |event: ev::Event| _ = scrolled_px.set(event_target::<Element>(&event).scroll_left());
     let lines_ref = NodeRef::<html::Div>::new();
-    let lines = memo(move |_| {
+    let lines = Memo::new(move |_| {
         Line::all(&editor.content(), editor.selected_line(), page.highlighted_subject())
     });
     bind_rows(lines_ref, lines, |line| view! { <rows::Row line /> });
@@ -147,7 +146,7 @@ pub fn Paper() -> impl IntoView {
 #[component]
 pub fn TotalRow() -> impl IntoView {
     let editor = use_editor();
-    let total = memo(move |_| editor.content().total.clone());
+    let total = Memo::new(move |_| editor.content().total.clone());
     let words = |Total { label, value, detail, left_out }| {
         view! {
             <p>

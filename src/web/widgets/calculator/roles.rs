@@ -2,7 +2,6 @@
 
 use super::buttons::WritingButton;
 use super::editor::{Editor, use_editor};
-use crate::web::dom::owned::memo;
 use crate::web::dom::remount::Remount;
 use explainer::page::Rewrite;
 use leptos::ev;
@@ -29,7 +28,7 @@ impl Roles {
 #[component]
 pub fn RoleButtons() -> impl IntoView {
     let editor = use_editor();
-    let roles = memo(move |_| Roles::at_caret(editor).filter(|roles| !roles.is_asked));
+    let roles = Memo::new(move |_| Roles::at_caret(editor).filter(|roles| !roles.is_asked));
     let group = |Roles { line: index, current, all, .. }| {
         let button = move |Rewrite { label, line }| {
             let is_pressed = (label == current).to_string();

@@ -2,7 +2,7 @@
 
 use super::buttons::CopyButtons;
 use crate::state::editor;
-use crate::web::dom::owned::{effect, memo};
+use crate::web::dom::owned::effect;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use crate::web::dom::{browser, frame};
@@ -21,7 +21,7 @@ const UNFOLDED: usize = 5;
 #[component]
 pub fn Sliders() -> impl IntoView {
     let page = use_page();
-    let sliders = memo(move |_| {
+    let sliders = Memo::new(move |_| {
         page.run_on(page.edited_side())
             .extras()
             .with_editor(|player| player.sliders())
@@ -41,7 +41,7 @@ pub fn Sliders() -> impl IntoView {
 
 #[component]
 fn MoreNumbers(sliders: Memo<Vec<Slider>>) -> impl IntoView {
-    let count = memo(move |_| sliders.with(Vec::len).saturating_sub(UNFOLDED));
+    let count = Memo::new(move |_| sliders.with(Vec::len).saturating_sub(UNFOLDED));
     let is_open = State::new(false);
     let toggled = move |event: ev::Event| {
         _ = is_open.set(event_target::<Element>(&event).has_attribute("open"))
@@ -73,7 +73,7 @@ fn EmptySheetButton() -> impl IntoView {
 #[component]
 fn Numbers(sliders: Memo<Vec<Slider>>, range: Range<usize>) -> impl IntoView {
     let Range { start, end } = range;
-    let labels = memo(move |_| {
+    let labels = Memo::new(move |_| {
         sliders.with(|sliders| {
             let in_range = sliders.iter().enumerate().take(end).skip(start);
             in_range.map(|(nth, slider)| (nth, slider.label.clone())).collect::<Vec<_>>()
@@ -110,7 +110,7 @@ fn Number(sliders: Memo<Vec<Slider>>, nth: usize, label: String) -> impl IntoVie
     };
     // The stops are the values at which the slider can rest. They are kept as long as the value is
     // one of them, or else the scale would shift under the thumb during a drag.
-    let stops = memo(move |before: Option<&Vec<String>>| {
+    let stops = Memo::new(move |before: Option<&Vec<String>>| {
         let value = value();
         let kept = before.filter(|stops| stops.contains(&value)).cloned();
         let offered = |state: &PageState| Some(state.edited_extras()?.slider_values(nth));

@@ -5,7 +5,6 @@ mod panel;
 mod plot;
 
 use crate::web::dom::observers::was_seen;
-use crate::web::dom::owned::memo;
 use crate::web::dom::remount::Remount;
 use crate::web::loading::Lazy;
 use crate::web::state::{Phase, use_page};
@@ -19,7 +18,7 @@ fn RunPanels() -> impl IntoView {
     let page = use_page();
     page.studies().keep_current();
     let count = page.input_memo(|state| state.extras().map_or(0, |run| run.charts().len()));
-    let sources = memo(move |_| {
+    let sources = Memo::new(move |_| {
         let of_runs = (0..count.get())
             .flat_map(|index| page.sides().map(move |side| Source::Run(side, index)));
         of_runs.chain((0..page.studies().count()).map(Source::Study)).collect::<Vec<_>>()
@@ -39,7 +38,7 @@ fn StepPanels() -> impl IntoView {
     let page = use_page();
     page.studies().keep_current();
     // The current step, once it is explained.
-    let explained = memo(move |_| {
+    let explained = Memo::new(move |_| {
         let place = page.place()?;
         (page.phase() == Phase::Explained).then_some(place)
     });

@@ -1,7 +1,7 @@
 //! One chart with its title and note.
 
 use super::plot::Plot;
-use crate::web::dom::owned::{effect, memo};
+use crate::web::dom::owned::effect;
 use crate::web::dom::signal::State;
 use crate::web::dom::{browser, frame};
 use crate::web::paint::canvas::Fit;
@@ -90,14 +90,14 @@ pub fn ChartPanel(from: Source) -> impl IntoView {
             set_chart.set(find_chart(page, from).or_else(&stand_in));
         }
     });
-    let title = memo(move |_| {
+    let title = Memo::new(move |_| {
         let title = chart.read().as_ref().map(|chart| chart.title.clone()).unwrap_or_default();
         match from {
             Source::Run(side, _) if page.is_comparing() => format!("{}: {title}", side.name()),
             _ => title,
         }
     });
-    let note = memo(move |_| {
+    let note = Memo::new(move |_| {
         let note = chart.read().as_ref().map(|chart| chart.note.clone()).unwrap_or_default();
         match progress(page, from) {
             Some(progress) => format!("{note} · {}% measured", (progress * 100.0) as i64),
@@ -127,7 +127,7 @@ pub fn ChartPanel(from: Source) -> impl IntoView {
 #[component]
 fn StopButton() -> impl IntoView {
     let studies = use_page().studies();
-    let are_stopped = memo(move |_| studies.are_stopped());
+    let are_stopped = Memo::new(move |_| studies.are_stopped());
     view! {
         <button
             type="button"

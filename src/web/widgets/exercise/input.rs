@@ -7,7 +7,6 @@
 use super::QUESTION_ID;
 use super::answering::Answering;
 use crate::web::dom::browser;
-use crate::web::dom::owned::memo;
 use crate::web::dom::signal::State;
 use crate::web::widgets::typed_answer::{AnswerReading, TypedAnswer};
 use leptos::prelude::*;
@@ -156,9 +155,9 @@ fn SliderForm(
         candidates.iter().position(|candidate| Some(candidate.answer) == given.get_untracked());
     let position = State::new(earlier_position.unwrap_or(0));
     let answers: Vec<_> = candidates.iter().map(|candidate| candidate.answer).collect();
-    let chosen = memo(move |_| answers.get(position.get()).copied());
+    let chosen = Memo::new(move |_| answers.get(position.get()).copied());
     let question = answering.question();
-    let value = memo(move |_| {
+    let value = Memo::new(move |_| {
         chosen.get().map(|answer| question.variant.in_words(answer)).unwrap_or_default()
     });
     let hand_in = move || answering.give(chosen.try_get_untracked().flatten());

@@ -7,7 +7,6 @@ use super::answering::Answering;
 use crate::markup::icon;
 use crate::state::Topic;
 use crate::web::dom::markup::markup;
-use crate::web::dom::owned::memo;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use crate::web::loading::topics::current_fragment;
@@ -31,7 +30,7 @@ pub fn Outcome(
     playing: State<Option<Answer>>,
 ) -> impl IntoView {
     let question = answering.question();
-    let candidate = memo(move |_| candidate_to_play(&question.variant, playing.get()).clone());
+    let candidate = Memo::new(move |_| candidate_to_play(&question.variant, playing.get()).clone());
     view! {
         <div class="contents">
             <Remount on=candidate let:candidate>

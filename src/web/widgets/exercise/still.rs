@@ -6,7 +6,6 @@ use super::answering::Answering;
 use crate::markup::drawing;
 use crate::web::dom::markup::markup;
 use crate::web::dom::observers::on_resize;
-use crate::web::dom::owned::memo;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use crate::web::widgets::stage::NoteText;
@@ -65,10 +64,10 @@ fn FittedStill(answering: Answering, run: Run, player: Box<dyn Player>) -> impl 
         <div class="contents">
             <p class="exercise-head">{hint}</p>
             <div node_ref=frame class="exercise-frame">
-                <Remount on=memo(move |_| size.get()) children=draw />
+                <Remount on=Memo::new(move |_| size.get()) children=draw />
             </div>
             <div class="picture-note">
-                <Remount on=memo(move |_| note.get()) let:note>
+                <Remount on=Memo::new(move |_| note.get()) let:note>
                     <NoteText note names=names.clone() />
                 </Remount>
             </div>

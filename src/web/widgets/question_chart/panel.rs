@@ -12,7 +12,7 @@ use crate::markup::question_chart::{self, curves};
 use crate::state::explore::demonstration;
 use crate::state::own_figure::chart_named;
 use crate::web::dom::markup::markup;
-use crate::web::dom::owned::{effect, memo};
+use crate::web::dom::owned::effect;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use crate::web::state::use_page;
@@ -45,7 +45,7 @@ pub fn NamedPanel(name: String, mut results: Vec<String>) -> impl IntoView {
         page.update(|state| state.messages.say(&part, &why));
     }
 
-    let charted = memo(move |previous: Option<&Option<Charted>>| {
+    let charted = Memo::new(move |previous: Option<&Option<Charted>>| {
         let previous_scale = previous.and_then(Option::as_ref).map(|charted| &charted.scale);
         let scale =
             page.with(|state| Scale::of(question, setting, state.extras()?, previous_scale))?;
@@ -86,9 +86,9 @@ pub fn Panel(
         // Without a question, this is an author's figure, whose chart was chosen for its actions.
         None => position.get(),
     });
-    let is_outside_chart = memo(move |_| position.get().is_some() && dot.get().is_none());
+    let is_outside_chart = Memo::new(move |_| position.get().is_some() && dot.get().is_none());
 
-    let heading = memo(move |_| heading.get());
+    let heading = Memo::new(move |_| heading.get());
     // The plan's note is about the question's example text, and is hidden if that text is replaced.
     let has_replaced_text = page.memo(demonstration::has_replaced_text);
     let note = move || {
@@ -100,20 +100,21 @@ pub fn Panel(
             plan.get().map(|plan| plan.note).unwrap_or_default()
         }
     };
-    let progress = memo(move |_| chart.get().map_or(100, |chart| (100.0 * chart.progress) as u8));
+    let progress =
+        Memo::new(move |_| chart.get().map_or(100, |chart| (100.0 * chart.progress) as u8));
     let is_complete = move || progress.get() == 100;
     // The rows are radio buttons, which must keep the focus. So they are rebuilt only for another
     // setting or scale, and not for new numbers.
-    let choice = memo(move |_| {
+    let choice = Memo::new(move |_| {
         let chart = chart.get()?;
         chart.scale.is_choice().then_some((chart.setting, chart.scale))
     });
-    let chart_and_dot = memo(move |_| {
+    let chart_and_dot = Memo::new(move |_| {
         let chart = chart.get().filter(|chart| !chart.scale.is_choice())?;
         Some((chart, dot.get()))
     });
     let screen_reader_text =
-        memo(move |_| Some(chart.get().filter(Chart::is_complete)?.values_at(dot.get()?)));
+        Memo::new(move |_| Some(chart.get().filter(Chart::is_complete)?.values_at(dot.get()?)));
     let body = NodeRef::new();
     drag_dot(body, plan, dot);
     view! {
@@ -153,7 +154,7 @@ fn watch_plan(charted: Memo<Option<Charted>>) -> State<Option<Plan>> {
     let page = use_page();
     // Two things change without counting as input: a heavy run finishes computing long after its
     // settings have changed, and actions change the run's current values while it plays.
-    let other_inputs = memo(move |_| {
+    let other_inputs = Memo::new(move |_| {
         let numbers = page
             .with(|state| state.edited_extras().map(|run| (run.sliders(), run.present_values())));
         (page.percent_computed().is_some(), numbers)

@@ -2,7 +2,6 @@
 
 use crate::markup::question_chart::{Axis, colour_class};
 use crate::state::explore::asking;
-use crate::web::dom::owned::memo;
 use crate::web::dom::signal::State;
 use crate::web::state::use_page;
 use leptos::prelude::*;
@@ -60,7 +59,7 @@ fn column_head(series: &Series) -> impl IntoView + use<> {
 /// The bar and the value of one result (`column`) for one option (`stop`).
 #[component]
 fn Bar(chart: State<Option<Chart>>, column: usize, stop: usize) -> impl IntoView {
-    let series = memo(move |_| chart.get()?.series.into_iter().nth(column));
+    let series = Memo::new(move |_| chart.get()?.series.into_iter().nth(column));
     let first = series.get_untracked()?;
     // The bar's length, from 0 to 1. It is 0 until the value has been computed.
     let share = move || {

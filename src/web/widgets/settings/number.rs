@@ -4,7 +4,7 @@
 use super::row::control_id;
 use crate::state::explore::demonstration;
 use crate::web::dom::browser;
-use crate::web::dom::owned::{Timer, memo};
+use crate::web::dom::owned::Timer;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use crate::web::state::{PageState, use_page};
@@ -75,7 +75,7 @@ pub fn NumberControls(
     bind_value(field, move || spec.number(shown.get()), interpret);
 
     // The last input, if it was into this field and has a message that still applies.
-    let noted = memo(move |_| {
+    let noted = Memo::new(move |_| {
         last_input.get().filter(|last| {
             last.index == index && last.value == shown.get() && !last.read.message.is_empty()
         })

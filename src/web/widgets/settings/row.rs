@@ -2,7 +2,6 @@
 
 use super::number::{LastInput, NumberControls};
 use crate::state::explore::demonstration;
-use crate::web::dom::owned::memo;
 use crate::web::dom::signal::State;
 use crate::web::state::use_page;
 use crate::web::widgets::field::bind_value;
@@ -103,7 +102,7 @@ fn ChoiceList(
 ) -> impl IntoView {
     let page = use_page();
     let has_text = page.with_untracked(|state| !state.run().text_label().is_empty());
-    let is_custom = memo(move |_| {
+    let is_custom = Memo::new(move |_| {
         has_text
             && page.run_on(page.edited_side()).with_editor(|run| run.is_setting_overridden(index))
                 == Some(true)

@@ -3,7 +3,6 @@
 use crate::markup::{self, Words};
 use crate::state::steps::playing;
 use crate::web::dom::frame;
-use crate::web::dom::owned::memo;
 use crate::web::dom::remount::Remount;
 use crate::web::paint::canvas::Fit;
 use crate::web::state::{Place, use_page};
@@ -26,10 +25,11 @@ pub fn StepCard() -> impl IntoView {
     let step = move || page.place()?.get();
     let fit = if frame::embedded() && !frame::fit() { Fit::Width } else { Fit::Place };
     // Each of these memos rebuilds one part of the card when it changes.
-    let arrangement =
-        memo(move |_| (step().map_or(Picture::Stage, |step| step.picture), page.is_comparing()));
-    let charts = memo(move |_| step().map(|step| step.charts).unwrap_or_default());
-    let shown_step = memo(move |_| (page.place(), page.is_altered()));
+    let arrangement = Memo::new(move |_| {
+        (step().map_or(Picture::Stage, |step| step.picture), page.is_comparing())
+    });
+    let charts = Memo::new(move |_| step().map(|step| step.charts).unwrap_or_default());
+    let shown_step = Memo::new(move |_| (page.place(), page.is_altered()));
     let under_picture = |(place, is_altered): (Option<Place>, bool)| {
         place?.get().map(|step| view! { <UnderPicture step is_altered /> })
     };

@@ -8,7 +8,6 @@ mod text;
 pub use navigation::LessonList;
 pub use text::LessonText;
 
-use crate::web::dom::owned::memo;
 use crate::web::dom::remount::Remount;
 use crate::web::state::{Place, use_page};
 use card::StepCard;
@@ -20,7 +19,7 @@ use teaching::Step;
 pub fn LessonScreen() -> impl IntoView {
     let page = use_page();
     // The card is rebuilt for each topic. A title slide and a text slide have no run, and no card.
-    let topic = memo(move |_| {
+    let topic = Memo::new(move |_| {
         let has_run = page.place().and_then(Place::get).is_none_or(Step::has_run);
         has_run.then(|| page.topic())
     });

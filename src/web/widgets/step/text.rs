@@ -6,7 +6,7 @@ use crate::markup::run_marks::Described;
 use crate::markup::{self, Words, prompts, tag};
 use crate::state::steps::described;
 use crate::state::steps::playing;
-use crate::web::dom::owned::{Timer, effect, memo};
+use crate::web::dom::owned::{Timer, effect};
 use crate::web::dom::remount::Remount;
 use crate::web::dom::{browser, frame};
 use crate::web::state::{Dialog, Leaf, Phase, Place, use_page, way_back};
@@ -24,7 +24,7 @@ use teaching::{Lesson, Predict, Step};
 #[component]
 pub fn LessonText() -> impl IntoView {
     let page = use_page();
-    let shown = memo(move |_| (page.place(), page.leaf(), page.is_altered()));
+    let shown = Memo::new(move |_| (page.place(), page.leaf(), page.is_altered()));
     let content = |(place, leaf, is_altered): (Option<Place>, Leaf, bool)| {
         match place.zip(place.and_then(|place| place.get())) {
             Some((place, step)) => view! { <LeafText place step leaf is_altered /> }.into_any(),
@@ -109,7 +109,7 @@ fn LessonName(lesson: &'static Lesson) -> impl IntoView {
 #[component]
 fn StepText(step: &'static Step, column: NodeRef<Div>, explanation: NodeRef<Div>) -> impl IntoView {
     let page = use_page();
-    let is_explained = memo(move |_| {
+    let is_explained = Memo::new(move |_| {
         page.phase() == Phase::Explained && (step.task.is_none() || page.is_solved())
     });
     let has_prompt = !step.prompt().is_empty();

@@ -6,7 +6,7 @@ use super::options::{self, Options};
 use super::palette::Palette;
 use crate::web::dom::bind::Bound;
 use crate::web::dom::browser;
-use crate::web::dom::owned::{effect, listen, memo};
+use crate::web::dom::owned::{effect, listen};
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use crate::web::state::{PageContext, use_page};
@@ -31,7 +31,7 @@ pub fn ToolsIfNeeded(pictures: Bound) -> impl IntoView {
         board.set(current.unwrap_or_default());
     });
     on_cleanup(move || _ = page.layout.camera.set(None));
-    let is_shown = memo(move |_| has_camera.get());
+    let is_shown = Memo::new(move |_| has_camera.get());
     let tools =
         move |is_shown: bool| is_shown.then(|| view! { <Tools board pictures=pictures.clone() /> });
     view! {

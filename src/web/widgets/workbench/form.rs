@@ -6,7 +6,7 @@ use super::options;
 use super::press::{self, Press};
 use crate::web::dom::bind::target_of;
 use crate::web::dom::browser;
-use crate::web::dom::owned::{Timer, effect, keep, listen, memo};
+use crate::web::dom::owned::{Timer, effect, keep, listen};
 use crate::web::dom::rows::bind_rows;
 use crate::web::dom::signal::{State, Trigger};
 use crate::web::state::{Dialog, PageContext, use_page};
@@ -74,14 +74,15 @@ pub fn Controls(refusal: State<Option<Refusal>>, pick: fn(Form) -> Vec<Control>)
     let page = use_page();
     let press = press::track_release();
     // During a press the form does not change, so that the control stays under the pointer.
-    let shown =
-        memo(move |before: Option<&(Vec<Control>, Option<Refusal>)>| match (press.get(), before) {
+    let shown = Memo::new(move |before: Option<&(Vec<Control>, Option<Refusal>)>| {
+        match (press.get(), before) {
             (Press::Held | Press::Key | Press::Cancelled, Some(before)) => before.clone(),
             _ => (pick(form_of(page)), refusal.get()),
-        });
+        }
+    });
     let tick = Trigger::new();
     keep(Interval::new(CLOCK_TICK_MS, move || tick.notify()));
-    let rows = memo(move |_| {
+    let rows = Memo::new(move |_| {
         let (controls, refusal) = shown.get();
         if controls.iter().any(|control| matches!(control, Control::Clock { .. })) {
             tick.track();

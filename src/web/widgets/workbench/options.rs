@@ -4,7 +4,7 @@
 use super::form::{Controls, submit};
 use crate::web::dom::bind::body;
 use crate::web::dom::browser;
-use crate::web::dom::owned::{effect, memo};
+use crate::web::dom::owned::effect;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use crate::web::state::{PageContext, PaneKind, Side, use_page};
@@ -80,7 +80,7 @@ pub fn focus() {
 pub fn Options(board: State<Board>) -> impl IntoView {
     let page = use_page();
     // `Some` while there are options. It holds the selection, so that a new one rebuilds the panel.
-    let opened_for = memo(move |_| {
+    let opened_for = Memo::new(move |_| {
         let has_options = !board.get().options.is_empty();
         has_options.then(|| page.followed())
     });

@@ -2,7 +2,6 @@
 //! dragged into the picture.
 
 use super::form::submit;
-use crate::web::dom::owned::memo;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use crate::web::state::{PageContext, PaneKind, Side, use_page};
@@ -42,7 +41,7 @@ impl Grip {
 
 #[component]
 pub fn Palette(board: State<Board>) -> impl IntoView {
-    let tools = memo(move |_| board.get().palette);
+    let tools = Memo::new(move |_| board.get().palette);
     view! {
         <div class="board-palette" role="group" aria-label="Add to the board">
             <Remount on=tools let:tools>

@@ -8,7 +8,7 @@ use super::panel::Searching;
 use super::recipe::RecipeCard;
 use crate::state::Difference;
 use crate::state::explore::counterexample;
-use crate::web::dom::owned::{effect, memo};
+use crate::web::dom::owned::effect;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use crate::web::state::{PageState, use_page};
@@ -70,7 +70,7 @@ pub fn CounterexampleSteps(
     });
     on_cleanup(move || _ = breaking.marks.set(Vec::new()));
 
-    let offer = memo(move |_| {
+    let offer = Memo::new(move |_| {
         searching.report.get().findings.get(index).map(|finding| finding.offer.clone())
     });
     // Whether the picture shows the same steps with the remedy's settings.
@@ -151,7 +151,7 @@ fn RemedyOffer(
         1 => "Same fault",
         _ => "Same faults",
     };
-    let label = memo(move |_| match (offer.get(), is_remedied.get()) {
+    let label = Memo::new(move |_| match (offer.get(), is_remedied.get()) {
         (_, true) => "Back to the failure".into(),
         (Some(Offer::Remedy(remedy)), false) => format!("{same} with {}", remedy.name),
         (_, false) => String::new(),
@@ -169,13 +169,13 @@ fn RemedyOffer(
         }
         _ => String::new(),
     };
-    let recipe = memo(move |_| match offer.get() {
+    let recipe = Memo::new(move |_| match offer.get() {
         Some(Offer::Remedy(remedy)) => remedy.recipe,
         _ => None,
     });
     // What the remedy gains and costs in this run, compared with the failing one.
     let differences = State::new(Vec::new());
-    let shown = memo(move |_| if is_remedied.get() { differences.get() } else { Vec::new() });
+    let shown = Memo::new(move |_| if is_remedied.get() { differences.get() } else { Vec::new() });
     let switch = move |_| match offer.get_untracked() {
         Some(Offer::Remedy(remedy)) if !is_remedied.get_untracked() => {
             let changes = page.try_update(|state| {

@@ -2,7 +2,6 @@
 //! fault that the search may inject, and says which kinds it has not tried and which settings it
 //! has overridden.
 
-use crate::web::dom::owned::memo;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use explainer::words::{capitalised, count, listed};
@@ -58,7 +57,7 @@ pub fn Faults(
     report: State<Report>,
     on_choose: impl Fn(Vec<String>) + Copy + 'static,
 ) -> impl IntoView {
-    let text = |write: fn(&Report) -> String| memo(move |_| write(&report.get()));
+    let text = |write: fn(&Report) -> String| Memo::new(move |_| write(&report.get()));
     let allowed =
         text(|report| capitalised(&sentence(&report.kinds_where(|kind| kind.is_allowed))));
     let untried = text(|report| sentence(&report.kinds_where(|kind| !is_tried(report, kind))));
@@ -66,7 +65,7 @@ pub fn Faults(
     let replaced_count = text(|report| {
         format!("The search changes {}", count(report.replaced_settings.len(), "setting"))
     });
-    let kinds: Memo<Vec<_>> = memo(move |_| {
+    let kinds: Memo<Vec<_>> = Memo::new(move |_| {
         report.get().kinds.iter().map(|kind| (kind.name, kind.is_possible)).collect()
     });
     let boxes = move |kinds| {

@@ -2,7 +2,6 @@
 //! on the timeline, and in the picture next to the element that each step concerns (its *subject*).
 
 use super::Breaking;
-use crate::web::dom::owned::memo;
 use crate::web::dom::remount::Remount;
 use crate::web::state::{PaneKind, Side, use_page};
 use draw::scene::{Scene, Shape, Subject};
@@ -122,7 +121,7 @@ fn place_beside(scene: &Scene, subject: Subject, taken: &[Corner]) -> Option<Cor
 #[component]
 pub fn PictureMarks(breaking: Breaking) -> impl IntoView {
     let pane = use_page().pane(Side::First, PaneKind::Stage);
-    let placed = memo(move |_| {
+    let placed = Memo::new(move |_| {
         let mut placed: Vec<(Mark, Corner)> = Vec::new();
         for mark in breaking.marks.get() {
             let taken: Vec<_> = placed.iter().map(|(_, corner)| *corner).collect();

@@ -9,7 +9,7 @@ use super::counterexample::CounterexampleSteps;
 use super::faults::Faults;
 use crate::state::explore::counterexample;
 use crate::web::dom::browser;
-use crate::web::dom::owned::{Timer, effect, memo};
+use crate::web::dom::owned::{Timer, effect};
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use crate::web::state::use_page;
@@ -117,9 +117,9 @@ pub fn Panel(breaking: Breaking, planner: Planner) -> impl IntoView {
         // The button is hidden until the panel is gone.
         browser::after_ms(0, || browser::focus(".to-breaking"));
     };
-    let setup = memo(move |_| searching.report.get().setup);
-    let count = memo(move |_| searching.report.get().findings.len());
-    let shown = memo(move |_| {
+    let setup = Memo::new(move |_| searching.report.get().setup);
+    let count = Memo::new(move |_| searching.report.get().findings.len());
+    let shown = Memo::new(move |_| {
         let index = searching.selected.get()?;
         let counterexample = searching.report.get().findings.get(index)?.counterexample.clone()?;
         Some((index, counterexample))
@@ -152,7 +152,7 @@ pub fn Panel(breaking: Breaking, planner: Planner) -> impl IntoView {
 #[component]
 fn GuaranteeRow(searching: Searching, index: usize) -> impl IntoView {
     let page = use_page();
-    let finding = memo(move |_| searching.report.get().findings.get(index).cloned());
+    let finding = Memo::new(move |_| searching.report.get().findings.get(index).cloned());
     let found = move || finding.get()?.counterexample;
     let select = move |_| {
         let Some(found) = found() else { return };
@@ -187,7 +187,7 @@ fn Progress(searching: Searching) -> impl IntoView {
         Stage::Searching { runs } | Stage::CheckingRemedy { runs, .. } => runs,
         _ => 0,
     };
-    let status = memo(move |_| {
+    let status = Memo::new(move |_| {
         let Report { stage, findings, .. } = report.get();
         if is_cancelled.get() {
             return "Cancelled".into();

@@ -7,7 +7,6 @@ use super::reorder::{self, Reorder};
 use super::thumbnail::SlideThumbnail;
 use crate::learning::writing::Writing;
 use crate::web::dom::notice;
-use crate::web::dom::owned::memo;
 use crate::web::dom::signal::State;
 use leptos::prelude::*;
 use teaching::lesson::own;
@@ -20,7 +19,7 @@ const HOW_TO_MOVE: &str = "To move a slide, drag it, or press Shift and an arrow
 pub fn Grid() -> impl IntoView {
     let desk = use_desk();
     let reorder = Reorder::start(desk);
-    let count = memo(move |_| desk.with(|writing| writing.steps().len().min(MOST_SHOWN)));
+    let count = Memo::new(move |_| desk.with(|writing| writing.steps().len().min(MOST_SHOWN)));
     let has_nothing_to_move = move || count.get() < 2;
     view! {
         <div class="lecture-slides" hidden=move || desk.with(|writing| writing.draft().is_err())>
@@ -40,8 +39,9 @@ pub fn Grid() -> impl IntoView {
 #[component]
 fn Cell(index: usize, reorder: Reorder) -> impl IntoView {
     let desk = use_desk();
-    let step =
-        memo(move |_| desk.with(|writing| writing.steps().get(index).cloned().unwrap_or_default()));
+    let step = Memo::new(move |_| {
+        desk.with(|writing| writing.steps().get(index).cloned().unwrap_or_default())
+    });
     let is_selected = move || desk.with(|writing| writing.selected == index);
     view! {
         <li data-slide=index data-drop=move || reorder.drop_side(index)>

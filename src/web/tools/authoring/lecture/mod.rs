@@ -13,7 +13,7 @@ use super::desk::use_desk;
 use super::mistakes::Mistakes;
 use super::panel::undo_by_key;
 use crate::web::dom::browser;
-use crate::web::dom::owned::{effect, listen, memo};
+use crate::web::dom::owned::{effect, listen};
 use crate::web::dom::remount::Remount;
 use crate::web::state::work::Durability;
 use explainer::words::count;
@@ -31,7 +31,7 @@ pub fn LecturePage() -> impl IntoView {
     desk.follow_storage();
     provide_context(Checker::start(desk));
     browser::scroll_to(0.0);
-    let title = memo(move |_| desk.with(|writing| writing.title().to_string()));
+    let title = Memo::new(move |_| desk.with(|writing| writing.title().to_string()));
     effect(move || browser::set_title(&format!("{} · Moving Parts", title.get())));
     listen(&window(), ev::keydown, undo_by_key);
     view! {
@@ -112,7 +112,7 @@ fn Summary() -> impl IntoView {
 #[component]
 fn WholeLecture() -> impl IntoView {
     let desk = use_desk();
-    let version = memo(move |_| desk.form_version());
+    let version = Memo::new(move |_| desk.form_version());
     let form = move |_| {
         desk.with_untracked(|writing| writing.draft().ok().cloned())
             .map(|draft| view! { <LessonForm draft /> })

@@ -9,7 +9,7 @@ use super::thumbnail::SlideThumbnail;
 use crate::front::figures::HEADLINES;
 use crate::learning::writing::Writing;
 use crate::web::dom::browser;
-use crate::web::dom::owned::{Timer, effect, memo};
+use crate::web::dom::owned::{Timer, effect};
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use crate::web::loading::{Lazy, Missing, topics};
@@ -156,7 +156,7 @@ fn Finder(on_done: impl Fn() + 'static) -> impl IntoView {
 
     // The slug of the listed topic, which is empty during a search.
     let chosen = move || if query.get().is_empty() { topic.get() } else { "" };
-    let listing = memo(move |_| {
+    let listing = Memo::new(move |_| {
         if chosen().is_empty() { Listing::Search(query.get()) } else { Listing::Topic(chosen()) }
     });
     let list = move |listing: Listing| {
@@ -262,13 +262,13 @@ fn Groups(groups: Vec<Group>, outcome: Outcome) -> impl IntoView {
 fn CandidateStep(candidate: Candidate, outcome: Outcome) -> impl IntoView {
     let desk = use_desk();
     let Candidate { step, about } = candidate;
-    let step = memo(move |_| step.clone());
+    let step = Memo::new(move |_| step.clone());
     // Finds the step in the lecture. A slide that the teacher has edited does not match, so that
     // this button never removes their own text.
     let is_same = move |slide: &DraftStep| {
         step.with(|step| *slide == DraftStep { line: slide.line, ..step.clone() })
     };
-    let index = memo(move |_| desk.with(|writing| writing.steps().iter().rposition(is_same)));
+    let index = Memo::new(move |_| desk.with(|writing| writing.steps().iter().rposition(is_same)));
     let toggle = move |_| {
         let Some(index) = index.get_untracked() else {
             outcome.set(Some(add_slides(desk, vec![step.get_untracked()])));

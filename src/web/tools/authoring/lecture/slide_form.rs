@@ -9,7 +9,6 @@ use super::menus::OpenButton;
 use super::reorder::remove_selected;
 use crate::learning::writing::{Writing, pages_of};
 use crate::web::dom::notice;
-use crate::web::dom::owned::memo;
 use crate::web::dom::remount::Remount;
 use crate::web::loading::topics;
 use leptos::prelude::*;
@@ -19,7 +18,7 @@ use teaching::lesson::draft::DraftStep;
 #[component]
 pub fn SlideForm() -> impl IntoView {
     let desk = use_desk();
-    let version = memo(move |_| desk.form_version());
+    let version = Memo::new(move |_| desk.form_version());
     let form = move |_| {
         let index = desk.with_untracked(|writing| writing.selected);
         let count = desk.with_untracked(|writing| writing.steps().len());
@@ -111,8 +110,9 @@ fn Fields(step: DraftStep) -> impl IntoView {
 #[component]
 fn TooLong() -> impl IntoView {
     let desk = use_desk();
-    let pages =
-        memo(move |_| desk.with(|writing| writing.step()).map_or(1, |step| pages_of(&step).len()));
+    let pages = Memo::new(move |_| {
+        desk.with(|writing| writing.step()).map_or(1, |step| pages_of(&step).len())
+    });
     let warning = move || match pages.get() {
         1 => String::new(),
         pages => format!("This text is too long to read on one slide, so it takes {pages} pages."),

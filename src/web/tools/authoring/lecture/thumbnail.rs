@@ -5,7 +5,7 @@ use super::super::desk::use_desk;
 use crate::slides::Film;
 use crate::thumbnails::with_fewer_dots;
 use crate::web::dom::observers::was_seen;
-use crate::web::dom::owned::{Tasks, effect, memo};
+use crate::web::dom::owned::{Tasks, effect};
 use crate::web::dom::signal::State;
 use crate::web::dom::visit::use_visit;
 use crate::web::dom::{browser, site};
@@ -72,7 +72,7 @@ fn lines_of(text: &str) -> String {
 pub fn SlideThumbnail(step: Memo<DraftStep>) -> impl IntoView {
     let frame = NodeRef::<leptos::html::Span>::new();
     let is_seen = was_seen(frame);
-    let key = memo(move |_| step.with(|step| step.has_run().then(|| picture_key(step))));
+    let key = Memo::new(move |_| step.with(|step| step.has_run().then(|| picture_key(step))));
     let picture = State::new(None);
     let tasks = Tasks::new();
     effect(move || {

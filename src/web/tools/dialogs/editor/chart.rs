@@ -6,7 +6,6 @@ use super::inputs::{Heading, Toggle};
 use super::state::use_editor;
 use crate::export::chart_choice::{self, OfferedChart};
 use crate::export::draft::Draft;
-use crate::web::dom::owned::memo;
 use leptos::prelude::*;
 
 #[component]
@@ -17,7 +16,7 @@ pub fn ChartChoice() -> impl IntoView {
         editor.page.with_untracked(|state| chart_choice::offered_charts(state, chosen.as_deref()));
     // A reopened figure may have a chart that is not offered here. That gets a button too, which
     // stays after the chart has been switched off.
-    let charts = memo(move |previous: Option<&Vec<OfferedChart>>| {
+    let charts = Memo::new(move |previous: Option<&Vec<OfferedChart>>| {
         let mut charts = previous.unwrap_or(&offered).clone();
         if let Some(name) = editor.draft.get().chart
             && charts.iter().all(|chart| chart.name != name)

@@ -10,7 +10,7 @@ use super::{figure_file, html_parser};
 use crate::export::destinations::{Form, MarkdownPicture};
 use crate::export::hosted::Upload;
 use crate::export::pasted_code;
-use crate::web::dom::owned::{Tasks, effect, memo};
+use crate::web::dom::owned::{Tasks, effect};
 use crate::web::dom::signal::State;
 use crate::web::dom::visit::use_visit;
 use crate::web::loading::topics;
@@ -80,7 +80,7 @@ fn CodeField(
 fn Weight() -> impl IntoView {
     let editor = use_editor();
     let has_extras =
-        memo(move |_| topics::figure_needs_extras(editor.frame().show, &editor.link()));
+        Memo::new(move |_| topics::figure_needs_extras(editor.frame().show, &editor.link()));
     let sentence = State::new(String::new());
     effect(move || {
         let weighing = figure_file::weight(editor.page, has_extras.get());

@@ -8,7 +8,7 @@ use super::inputs::{Heading, Mistake};
 use super::named_run::NamedRun;
 use super::state::{Editor, use_editor};
 use crate::web::dom::browser;
-use crate::web::dom::owned::{Timer, effect, memo};
+use crate::web::dom::owned::{Timer, effect};
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use leptos::prelude::*;
@@ -58,7 +58,7 @@ pub fn Controls(run: NamedRun) -> impl IntoView {
     let is_listing = State::new(false);
     let chips = std::array::from_fn(|_| NodeRef::new());
     let chooser = Chooser { editor, run, editing, is_listing, chips };
-    let count = memo(move |_| editor.draft.get().controls.len());
+    let count = Memo::new(move |_| editor.draft.get().controls.len());
     let has_room = move || count.get() < MOST_CONTROLS;
     let add_button = NodeRef::<html::Button>::new();
     let close_list = move |event: ev::KeyboardEvent| {
@@ -94,7 +94,7 @@ pub fn Controls(run: NamedRun) -> impl IntoView {
             </p>
             <AddableControls chooser />
             <div class="contents">
-                <Remount on=memo(move |_| editing.get()) children=fields />
+                <Remount on=Memo::new(move |_| editing.get()) children=fields />
             </div>
             <Mistake text=move || editor.control_mistake.get() />
         </section>
@@ -104,7 +104,7 @@ pub fn Controls(run: NamedRun) -> impl IntoView {
 #[component]
 fn Chip(chooser: Chooser, index: usize) -> impl IntoView {
     let editing = chooser.editing;
-    let label = memo(move |_| chooser.run.label(index));
+    let label = Memo::new(move |_| chooser.run.label(index));
     let toggle =
         move |_| _ = editing.set(if editing.get() == Some(index) { None } else { Some(index) });
     let remove_label = move || format!("Remove “{}”", label.get());
@@ -167,7 +167,7 @@ fn ControlFields(chooser: Chooser, index: usize) -> impl IntoView {
 /// For a setting with named options: toggle buttons for the options that the reader gets.
 #[component]
 fn Choices(chooser: Chooser, index: usize) -> impl IntoView {
-    let buttons = memo(move |_| chooser.run.choices(index));
+    let buttons = Memo::new(move |_| chooser.run.choices(index));
     let button = move |position: usize| {
         let current = move || buttons.get().into_iter().nth(position).unwrap_or_default();
         let press = move |_| {
@@ -257,7 +257,7 @@ fn ControlField(
 #[component]
 fn AddableControls(chooser: Chooser) -> impl IntoView {
     let node_ref = NodeRef::<html::Div>::new();
-    let offers = memo(move |_| chooser.is_listing.get().then(|| chooser.run.offered()));
+    let offers = Memo::new(move |_| chooser.is_listing.get().then(|| chooser.run.offered()));
     let delay = Timer::new();
     effect(move || {
         if offers.with(Option::is_some)

@@ -3,7 +3,7 @@
 
 use super::state::{Editor, use_editor};
 use crate::web::dom::browser::{self, field, object};
-use crate::web::dom::owned::{keep, listen, memo};
+use crate::web::dom::owned::{keep, listen};
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use gloo_timers::callback::Interval;
@@ -74,7 +74,7 @@ fn Iframe(buffer_slot: Slot) -> impl IntoView {
             />
         })
     };
-    view! { <Remount on=memo(move |_| loads.get()) children=iframe /> }
+    view! { <Remount on=Memo::new(move |_| loads.get()) children=iframe /> }
 }
 
 /// The signals through which one of the two iframes is controlled.

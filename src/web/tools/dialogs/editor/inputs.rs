@@ -2,14 +2,13 @@
 
 use super::state::use_editor;
 use crate::export::draft::Draft;
-use crate::web::dom::owned::memo;
 use explainer::words::capitalised;
 use leptos::prelude::*;
 
 /// A heading with a remark at its right.
 #[component]
 pub fn Heading(title: &'static str, #[prop(into)] remark: TextProp) -> impl IntoView {
-    let remark = memo(move |_| remark.get().to_string());
+    let remark = Memo::new(move |_| remark.get().to_string());
     view! {
         <div class="editor-heading">
             <h3>{title}</h3>

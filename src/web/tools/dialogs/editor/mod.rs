@@ -27,7 +27,6 @@ mod texts;
 mod times;
 mod upload;
 
-use crate::web::dom::owned::memo;
 use crate::web::dom::remount::Remount;
 use crate::web::loading::Lazy;
 use crate::web::state::{PageState, use_page};
@@ -110,7 +109,7 @@ fn TabContent(pane: Pane, children: Children) -> impl IntoView {
 #[component]
 fn ExportPane() -> impl IntoView {
     let editor = use_editor();
-    let exported = memo(move |_| {
+    let exported = Memo::new(move |_| {
         (editor.pane.get() == Pane::Export).then(|| (editor.fragment(), editor.export_tab.get()))
     });
     let panel = |exported: Option<(String, Tab)>| {

@@ -5,7 +5,6 @@
 use super::inputs::{Row, Switch};
 use super::state::{Editor, Pane, use_editor};
 use crate::export::draft::{Content, Draft, Size};
-use crate::web::dom::owned::memo;
 use crate::web::dom::signal::State;
 use crate::web::tools::drop_down::{DropDown, options_of};
 use draw::theme::Theme;
@@ -28,7 +27,7 @@ const SIZES: [(Size, &str); 6] = [
 #[component]
 pub fn MorePane() -> impl IntoView {
     let editor = use_editor();
-    let about = memo(move |_| match editor.content() {
+    let about = Memo::new(move |_| match editor.content() {
         Content::Figure => "One picture, with your caption and controls.",
         Content::Simulator => "This run, with the rows and panels that you choose.",
         Content::Lesson => "The lesson step by step, with its words and questions.",
@@ -107,7 +106,7 @@ fn ResetButton() -> impl IntoView {
             editor.edit(&|draft| *draft = fresh());
         }
     };
-    let label = memo(move |_| if restorable().is_some() { "Undo" } else { "Start over" });
+    let label = Memo::new(move |_| if restorable().is_some() { "Undo" } else { "Start over" });
     view! { <button type="button" prop:textContent=move || label.get() on:click=press /> }
 }
 

@@ -9,7 +9,7 @@ use super::state::{Editor, debounced_signal, use_editor};
 use crate::export::destinations::Form;
 use crate::export::draft::{Content, Draft, SavedPoster, Size};
 use crate::export::placeholder::{self, Placeholder};
-use crate::web::dom::owned::{Tasks, effect, memo};
+use crate::web::dom::owned::{Tasks, effect};
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use crate::web::dom::storage::Store;
@@ -214,7 +214,7 @@ pub fn PosterKind() -> impl IntoView {
 #[component]
 pub fn PosterPreview() -> impl IntoView {
     let editor = use_editor();
-    let svg = memo(move |_| editor.drawn_poster());
+    let svg = Memo::new(move |_| editor.drawn_poster());
     let image = move |svg: Option<String>| {
         let theme = editor.frame().theme.unwrap_or_else(browser::theme);
         let fragment = if theme == Theme::Dark { "#dark" } else { "#light" };

@@ -7,7 +7,7 @@ use super::poster::PosterPreview;
 use super::state::{debounced_signal, use_editor};
 use crate::export::figure::USUAL_WIDTH;
 use crate::web::dom::observers::on_resize;
-use crate::web::dom::owned::{effect, memo};
+use crate::web::dom::owned::effect;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use crate::web::dom::{browser, site};
@@ -40,7 +40,7 @@ pub fn Preview() -> impl IntoView {
     };
     let buttons =
         [(WIDE_WIDTH, "Wide"), (USUAL_WIDTH, "Blog"), (PHONE_WIDTH, "Phone")].map(width_button);
-    let about = memo(move |_| {
+    let about = Memo::new(move |_| {
         if editor.form().is_live() {
             "As your readers will see it"
         } else {
@@ -89,7 +89,7 @@ fn ScaledFigure(column: State<u32>) -> impl IntoView {
     };
     let height = move || size().height.or(reports.height.get()).unwrap_or(FIRST_HEIGHT);
     // The frames follow the address by themselves. A still picture is built anew for each.
-    let still_address = memo(move |_| reports.is_refused.get().then(|| address.get()));
+    let still_address = Memo::new(move |_| reports.is_refused.get().then(|| address.get()));
     let figure = move |still_address| match still_address {
         Some(_) => view! { <Still /> }.into_any(),
         None => view! { <Frames address reports /> }.into_any(),

@@ -10,7 +10,6 @@ use super::{figure_file, options};
 use crate::export::destinations::{DESTINATIONS, Form, MarkdownPicture};
 use crate::export::draft::{Content, Size};
 use crate::export::file_name;
-use crate::web::dom::owned::memo;
 use crate::web::dom::signal::State;
 use crate::web::dom::{browser, hosting, site};
 use crate::web::state::use_page;
@@ -109,14 +108,14 @@ pub fn Footer() -> impl IntoView {
             options.push((index, destination.name.to_string()));
         }
     }
-    let chosen = memo(move |_| editor.draft.get().destination);
+    let chosen = Memo::new(move |_| editor.draft.get().destination);
     let on_choose = move |index| {
         editor.edit(&|draft| draft.destination = index);
         if editor.form() == Form::Shortcode {
             editor.open(Pane::Code);
         }
     };
-    let advice = memo(move |_| editor.advice());
+    let advice = Memo::new(move |_| editor.advice());
     view! {
         <div class="editor-foot">
             <label>
@@ -148,7 +147,7 @@ fn Results() -> impl IntoView {
         editor.export_tab.set(if needs_svg() { Tab::AnimatedSvg } else { Tab::Film });
         editor.open(Pane::Export);
     };
-    let copy_label = memo(move |_| match editor.form() {
+    let copy_label = Memo::new(move |_| match editor.form() {
         Form::Address | Form::PictureAndLink => "Copy the link",
         _ => "Copy the code",
     });

@@ -4,14 +4,14 @@
 use super::inputs::{Heading, Mistake};
 use super::named_run::NamedRun;
 use super::state::use_editor;
-use crate::web::dom::owned::{effect, memo};
+use crate::web::dom::owned::effect;
 use leptos::prelude::*;
 use teaching::figure::MOST_READOUTS;
 
 #[component]
 pub fn Readouts(run: NamedRun) -> impl IntoView {
     let editor = use_editor();
-    let offered = memo(move |_| run.readouts());
+    let offered = Memo::new(move |_| run.readouts());
     // After a change of the run, the draft may have readouts that the run lacks. They keep a
     // button, so that they can be removed. This is a closure and not a memo, because an effect that
     // reads an unchanged memo before that memo's source can miss the source's change.

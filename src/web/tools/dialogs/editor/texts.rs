@@ -4,7 +4,7 @@
 use super::inputs::Mistake;
 use super::state::{Editor, use_editor};
 use crate::web::dom::browser;
-use crate::web::dom::owned::{effect, memo};
+use crate::web::dom::owned::effect;
 use explainer::{NameGroup, overlay};
 use leptos::html;
 use leptos::prelude::*;
@@ -37,7 +37,8 @@ impl DraftText {
                 set_value(&field, editor.draft.get().text(&key.get_value()));
             }
         });
-        let mistake = memo(move |_| editor.text_mistake(&editor.draft.get(), &key.get_value()));
+        let mistake =
+            Memo::new(move |_| editor.text_mistake(&editor.draft.get(), &key.get_value()));
         DraftText { editor, key, mistake }
     }
 
@@ -95,7 +96,7 @@ pub fn NamesField(group: NameGroup) -> impl IntoView {
         group.colours.iter().take(MOST_DOTS).map(|&colour| browser::theme().css(colour.into()));
     let described = group.clone();
     let remark =
-        memo(move |_| described.remark(text.editor.draft.get().text(&text.key.get_value())));
+        Memo::new(move |_| described.remark(text.editor.draft.get().text(&text.key.get_value())));
     view! {
         <label class="editor-row">
             <span class="soft">{group.label}</span>
