@@ -107,7 +107,7 @@ fn visit(progress: &mut Progress, place: Place) -> &mut Visit {
 
 /// `None` if the reader has made no prediction.
 fn is_right(page: PageContext, ask: &Predict) -> Option<bool> {
-    let truth = ask.correct_answer(&page.with_untracked(|state| playing::outcome(state)))?;
+    let truth = ask.correct_answer(&page.with_untracked(playing::outcome))?;
     match page.given_answer()? {
         Answer { option: Some(option), .. } => Some(truth.right == Some(option)),
         Answer { number: Some(guess), .. } if ask.guess.is_some() => {

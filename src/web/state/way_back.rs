@@ -72,5 +72,5 @@ pub fn is_from_article(place: Place) -> bool {
 /// Leaves a step for Explore, whose way back then leads to that step.
 pub fn explore_a_copy(page: PageContext) {
     leave_article_at(None);
-    page.update(|state| navigation::explore_a_copy(state));
+    page.update(navigation::explore_a_copy);
 }

@@ -237,8 +237,7 @@ pub fn bind_task(root: &Bound, page: PageContext) {
     help.find(handle::TASK_STATE)
         .flag("data-done", move || meets_goal.get() == Some(true))
         .text(verdict_text(page, "Done: this run meets the goal."));
-    help.find(handle::SOLVE)
-        .on(ev::click, move |_| page.update(|state| attempt::show_solution(state)));
+    help.find(handle::SOLVE).on(ev::click, move |_| page.update(attempt::show_solution));
     transport::bind_reset_button(&help.find(handle::RESET), page);
 }
 

@@ -130,7 +130,7 @@ fn handle_key(page: PageContext, event: &KeyboardEvent, on_next: fn(PageContext)
             page.update(|state| state.playback.set_speed(state.playback.speed().saturating_sub(1)))
         }
         "]" => page.update(|state| state.playback.set_speed(state.playback.speed() + 1)),
-        "0" => page.update(|state| asking::start_over(state)),
+        "0" => page.update(asking::start_over),
         "u" => page.update(|state| state.undo_action()),
         "n" if is_in_lesson() => on_next(page),
         "p" if is_in_lesson() => page.update(|state| state.go_back()),

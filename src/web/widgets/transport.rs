@@ -127,7 +127,7 @@ pub fn PlayBar() -> impl IntoView {
         }
     };
     let restart = || {
-        let command = |page: PageContext| page.update(|state| asking::start_over(state));
+        let command = |page: PageContext| page.update(asking::start_over);
         view! {
             <IconButton class="icon again" label="Start over" key="0" path=AGAIN_ICON command />
         }

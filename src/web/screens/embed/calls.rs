@@ -175,7 +175,7 @@ impl RequestQueue {
         let page = self.page;
         let pending = self.pending.take();
         if let Some(step) = pending.step
-            && let Some(lesson) = page.with_untracked(|state| order::lesson_here(state))
+            && let Some(lesson) = page.with_untracked(order::lesson_here)
         {
             // The host decides when a step plays.
             page.update(|state| state.enter(Place { lesson, step }));

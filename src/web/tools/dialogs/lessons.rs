@@ -23,11 +23,8 @@ pub fn LessonsDialog() -> impl IntoView {
             <SlideDownloads source=move || Source::Lesson(lesson) />
         }
     };
-    let downloadable = if frame::embedded() {
-        None
-    } else {
-        page.with_untracked(|state| order::lesson_here(state))
-    };
+    let downloadable =
+        if frame::embedded() { None } else { page.with_untracked(order::lesson_here) };
     view! {
         <p>{page.with_untracked(|state| state.run().meta().question)}</p>
         <LessonList />
@@ -45,7 +42,7 @@ fn OpenLessonButtons(lesson: &'static Lesson) -> impl IntoView {
     let page = use_page();
     let explore = move |_| {
         page.layout.dialog.set(None);
-        page.update(|state| navigation::leave_lesson(state));
+        page.update(navigation::leave_lesson);
     };
     view! {
         <button type="button" on:click=explore>"Explore on your own"</button>
