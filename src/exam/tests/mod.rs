@@ -327,10 +327,6 @@ fn released_homework_keeps_its_questions_and_its_marks() {
         let link = link::parse(&format!("#/homework?topics={slug}&seed=7")).0;
         let exam = Exam::read(&link, &practice::library::of(slug).unwrap()).unwrap();
         assert_eq!(exam.code(), hand_in.code(), "{slug}");
-        // The package `headline` has only some of the topics.
-        if crate::explainers::find(slug).is_none() {
-            continue;
-        }
         for (mark, exercise) in row(&exam, &hand_in).marks.iter().zip(&exam.exercises) {
             assert_eq!(mark.verdict, Verdict::Right, "{:?}", exercise.id());
         }
