@@ -46,6 +46,7 @@ impl LeakyQueue {
     pub fn allowance(&self, rule: Rule) -> f64 {
         // The request that is leaving takes no place in the queue.
         let waiting = saturated(self.backlog.div_ceil(rule.window.into())).saturating_sub(1);
-        (rule.burst - waiting) as f64
+        // A costly request may overfill the queue, and so may a new rule with a smaller `burst`.
+        rule.burst.saturating_sub(waiting) as f64
     }
 }

@@ -83,3 +83,14 @@ fn a_clock_that_jumps_back_and_forth_lets_no_more_pass() {
         assert!(passed(3 * SECOND) <= passed(0), "{algorithm:?}");
     }
 }
+
+#[test]
+fn an_overfull_queue_has_no_room() {
+    let rule = rule(Algorithm::LeakyQueue, 5, SECOND);
+    let mut limiter = Limiter::default();
+    limiter.decide(rule, 0, 5);
+    assert_eq!(limiter.remaining(Rule { burst: 2, ..rule }, 0), 0.0);
+
+    assert_eq!(limiter.decide(rule, 0, 5), Decision::Pass(SECOND));
+    assert_eq!(limiter.remaining(rule, 0), 0.0);
+}
