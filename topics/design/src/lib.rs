@@ -58,6 +58,10 @@ impl Explainer for World {
                 what: "a write that is stored on one of its paths is not lost",
                 touches: &["design"],
             },
+            Correction {
+                what: "a goal for latency is missed if too many requests fail",
+                touches: &["design"],
+            },
         ],
     };
     const RELATED: &'static [Related] = &[

@@ -182,9 +182,10 @@ fn a_design_that_moves_the_harm_elsewhere_misses_a_goal() {
         ),
     ] {
         let goals = verdict_on(slug, lines).goals;
-        let missed: Vec<_> =
-            goals.iter().filter(|result| !result.is_met).map(|result| result.goal.metric).collect();
-        assert_eq!(missed, [metric], "{lines}: {goals:?}");
+        let missed = goals.iter().filter(|result| !result.is_met);
+        let mut causes: Vec<_> = missed.map(GoalResult::deciding_metric).collect();
+        causes.dedup();
+        assert_eq!(causes, [metric], "{lines}: {goals:?}");
     }
 }
 

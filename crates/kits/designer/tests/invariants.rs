@@ -180,3 +180,17 @@ fn requests_that_hang_until_the_end_miss_the_goals() {
         "u: clients rate=100 timeout=60s -> s; s: store work=10s slots=2000; goal errors <= 0%";
     assert_eq!(Standing::of(&run(only_slow, 10).goals()), Standing::Meets);
 }
+
+#[test]
+fn failing_fast_meets_no_goal_for_latency() {
+    let half_refused = "u: clients rate=1000 -> l; l: limiter limit=500 -> a; a: service";
+    let result = |goals: &str| run(&format!("{half_refused}; {goals}"), 10).goals()[0];
+
+    for goals in ["goal p99 <= 200ms", "goal p99 <= 200ms; goal errors <= 10%"] {
+        let result = result(goals);
+        assert!(result.value < result.goal.most && !result.is_met, "{result:?}");
+        assert!(result.describe().starts_with("p99 latency: no response for 4"), "{result:?}");
+    }
+    // A design may refuse requests on purpose, if its goals say so.
+    assert!(result("goal p99 <= 200ms; goal errors <= 60%").is_met);
+}

@@ -155,10 +155,8 @@ fn goal_row(goal: &Goal, verdict: Option<&Verdict>) -> Vec<Cell> {
         verdict.and_then(|verdict| verdict.goals.iter().find(|result| result.goal == *goal));
     let reached = match result {
         None => TextStyle::Soft.cell("–"),
-        Some(result) if result.is_met => TextStyle::Good.cell(&unit.show(result.value)),
-        // A latency within its limit misses the goal only if nothing was answered.
-        Some(result) if result.value <= goal.most => TextStyle::Bad.cell("no responses"),
-        Some(result) => TextStyle::Bad.cell(&unit.show(result.value)),
+        Some(result) if result.is_met => TextStyle::Good.cell(&result.reached()),
+        Some(result) => TextStyle::Bad.cell(&result.reached()),
     };
     vec![
         TextStyle::Plain.cell(goal.metric.label()),

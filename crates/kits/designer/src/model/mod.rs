@@ -54,8 +54,8 @@ pub use kinds::Kind;
 pub use mermaid::mermaid;
 pub use options::{Key, Spec};
 pub use report::{
-    Bottleneck, Ending, Figures, GoalResult, Health, KeyGroup, MachineState, PartFigures, Role,
-    Second, Span, Standing, Symptom, Trace, WireFigures,
+    Bottleneck, Ending, ExcessErrors, Figures, GoalResult, Health, KeyGroup, MachineState,
+    PartFigures, Role, Second, Span, Standing, Symptom, Trace, WireFigures,
 };
 pub use text::{MOST_BYTES, MOST_PARTS, Problem, Reading, VERSION, read, write};
 pub(crate) use units::whole_percent;

@@ -2,7 +2,7 @@
 //! applied. Shares and loads are in millionths (`WHOLE` is 100%).
 
 use super::design::{Goal, Metric, Op};
-use super::units::WHOLE;
+use super::units::{Unit, WHOLE};
 use derive_where::derive_where;
 use sim::Micros;
 
@@ -67,23 +67,56 @@ impl Figures {
         }
     }
 
-    /// Compares these figures with a goal. A goal for latency is missed if no request has
-    /// succeeded.
-    pub fn judge(&self, goal: Goal) -> GoalResult {
+    /// Compares these figures with one of a design's `goals`. Latencies are those of the requests
+    /// that succeeded, so a goal for latency is missed if none did, or if too many have failed.
+    pub fn judge(&self, goal: Goal, goals: &[Goal]) -> GoalResult {
         let value = self.get(goal.metric);
-        let is_latency = matches!(goal.metric, Metric::P50 | Metric::P95 | Metric::P99);
-        let is_unanswered = is_latency && self.reads + self.writes == 0;
-        GoalResult { goal, value, is_met: value <= goal.most && !is_unanswered, is_close: false }
+        let mut result =
+            GoalResult { goal, value, is_met: value <= goal.most, is_close: false, errors: None };
+        let Some(slow_share) = goal.metric.slow_share() else { return result };
+
+        // A percentile leaves room for a few failures, and a goal for errors may excuse more.
+        let for_errors = goals.iter().find(|goal| goal.metric == Metric::Errors);
+        let most = for_errors.map_or(slow_share, |goal| goal.most.max(slow_share));
+        let errors = self.get(Metric::Errors);
+        if result.is_met && errors > most {
+            result.errors = Some(ExcessErrors { share: errors, most });
+        }
+        result.is_met &= result.errors.is_none() && self.reads + self.writes > 0;
+        result
     }
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+impl Metric {
+    /// For a percentile of latency: the share of the requests that may be slower.
+    pub fn slow_share(self) -> Option<u64> {
+        match self {
+            Metric::P50 => Some(WHOLE / 2),
+            Metric::P95 => Some(WHOLE / 20),
+            Metric::P99 => Some(WHOLE / 100),
+            _ => None,
+        }
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive_where(Hash)]
 pub struct GoalResult {
     pub goal: Goal,
     pub value: u64,
     pub is_met: bool,
     /// Whether the run is sampled, and so near the goal that a full run may end on its other side.
     pub is_close: bool,
+    /// For a goal for latency that is missed only because too many requests have failed.
+    #[derive_where(skip)]
+    pub errors: Option<ExcessErrors>,
+}
+
+/// The share of the requests that failed, and the most that a goal for latency allows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ExcessErrors {
+    pub share: u64,
+    pub most: u64,
 }
 
 /// Whether a run meets its goals, from best to worst. `TooClose` means that a sampled run cannot
@@ -110,21 +143,32 @@ impl GoalResult {
         }
     }
 
-    /// Such as “p99 latency: 340 ms (goal: at most 200 ms)”.
-    pub fn describe(&self) -> String {
-        let unit = self.goal.metric.unit();
-        if self.goal.metric == Metric::Growth {
-            return format!("{}: {}", self.goal.metric.label(), unit.show(self.value));
-        }
-        let value = if !self.is_met && self.value <= self.goal.most {
+    /// The metric that decides this result.
+    pub fn deciding_metric(&self) -> Metric {
+        if self.errors.is_some() { Metric::Errors } else { self.goal.metric }
+    }
+
+    /// What the run has reached: “340 ms”, or why its latency does not count.
+    pub fn reached(&self) -> String {
+        if let Some(errors) = self.errors {
+            format!("no response for {}", Unit::Share.show(errors.share))
+        } else if !self.is_met && self.value <= self.goal.most {
             "no responses".into()
         } else {
-            unit.show(self.value)
-        };
+            self.goal.metric.unit().show(self.value)
+        }
+    }
+
+    /// Such as “p99 latency: 340 ms (goal: at most 200 ms)”.
+    pub fn describe(&self) -> String {
+        let label = self.goal.metric.label();
+        let reached = self.reached();
+        if self.goal.metric == Metric::Growth {
+            return format!("{label}: {reached}");
+        }
         format!(
-            "{}: {value} (goal: at most {})",
-            self.goal.metric.label(),
-            unit.show(self.goal.most)
+            "{label}: {reached} (goal: at most {})",
+            self.goal.metric.unit().show(self.goal.most)
         )
     }
 }

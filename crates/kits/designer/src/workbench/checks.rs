@@ -2,7 +2,7 @@
 //! fails as soon as the rest of the run can no longer make up for a missed goal.
 
 use super::run::Run;
-use crate::model::{Goal, GoalResult, Metric, Standing, WHOLE};
+use crate::model::{Goal, GoalResult, Metric, Standing};
 use explainer::Check;
 use explainer::report::{Claim, Violations};
 
@@ -32,13 +32,9 @@ explainer::checks! {
     }
 }
 
-/// The latency percentiles, each with the share of requests that may be slower.
-const PERCENTILES: [(Metric, u64); 3] =
-    [(Metric::P50, WHOLE / 2), (Metric::P95, WHOLE / 20), (Metric::P99, WHOLE / 100)];
-
 /// The check that a goal belongs to.
 fn invariant_of(result: &GoalResult) -> Invariant {
-    match result.goal.metric {
+    match result.deciding_metric() {
         Metric::P50 | Metric::P95 | Metric::P99 | Metric::Backlog | Metric::Growth => {
             Invariant::Capacity
         }
@@ -76,6 +72,7 @@ impl Run {
             }
         }
 
+        let fails_fast = goals.iter().any(|result| result.errors.is_some());
         let mut checks = Vec::new();
         for &invariant in Invariant::ALL {
             // A result that is too close to call must not be shown as passed.
@@ -86,7 +83,16 @@ impl Run {
                 continue;
             }
             let has_goal = goals.iter().any(|result| invariant_of(result) == invariant);
-            let claim = if has_goal { Some(invariant.claim()) } else { without_goal(invariant) };
+            let claim = if invariant == Invariant::Capacity && fails_fast {
+                Some(Claim {
+                    promise: "Speed is not judged: too many requests fail",
+                    ..invariant.claim()
+                })
+            } else if has_goal {
+                Some(invariant.claim())
+            } else {
+                without_goal(invariant)
+            };
             if let Some(claim) = claim {
                 checks.push(claim.judged(violations.verdict(invariant)));
             }
@@ -104,6 +110,9 @@ impl Run {
         let Goal { metric, most } = result.goal;
         // Turns a share of the requests so far into a share of all requests of the run.
         let of_whole_run = |share: u64| share * self.engine.now() / self.end();
+        if let Some(errors) = result.errors {
+            return of_whole_run(errors.share) > errors.most;
+        }
         match metric {
             Metric::Lost
             | Metric::Duplicates
@@ -116,14 +125,12 @@ impl Run {
                 // The lowest percentile above the limit gives a lower bound for the share of slow
                 // requests: if p50 is above the limit, at least half of the requests so far are.
                 let totals = self.engine.totals();
-                let exceeded =
-                    PERCENTILES.iter().find(|(percentile, _)| totals.get(*percentile) > most);
-                let min_slow_share = of_whole_run(exceeded.map_or(0, |(_, share)| *share));
+                let percentiles = [Metric::P50, Metric::P95, Metric::P99];
+                let exceeded = percentiles.into_iter().find(|each| totals.get(*each) > most);
+                let min_slow_share = exceeded.and_then(Metric::slow_share).map_or(0, of_whole_run);
                 // The goal is lost if that share exceeds what the goal's own percentile allows,
                 // such as 1% for p99.
-                PERCENTILES
-                    .iter()
-                    .any(|(percentile, allowed)| *percentile == metric && min_slow_share > *allowed)
+                metric.slow_share().is_some_and(|allowed| min_slow_share > allowed)
             }
         }
     }

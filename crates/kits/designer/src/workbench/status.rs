@@ -201,7 +201,7 @@ fn is_in_storm(run: &Run, part: usize) -> bool {
 }
 
 fn advice_on_goal(run: &Run, missed: GoalResult) -> &'static str {
-    match missed.goal.metric {
+    match missed.deciding_metric() {
         Metric::P50 | Metric::P95 | Metric::P99 => {
             "Follow a slow request to see where its time goes."
         }

@@ -102,24 +102,25 @@ impl Engine {
         if totals.growth > 0 {
             goals.push(Goal { metric: Metric::Growth, most: 0 });
         }
-        goals.into_iter().map(|goal| self.judge(goal, totals)).collect()
+        goals.iter().map(|goal| self.judge(*goal, &goals, totals)).collect()
     }
 
-    fn judge(&self, goal: Goal, totals: Figures) -> GoalResult {
+    fn judge(&self, goal: Goal, goals: &[Goal], totals: Figures) -> GoalResult {
         let design = self.design();
-        let mut result = totals.judge(goal);
+        let mut result = totals.judge(goal, goals);
 
         // A rare kind of request must not fail unseen among the others.
         if goal.metric == Metric::Errors && design.rules.limits_errors_of_each_client {
-            let of_each = design.clients().map(|clients| self.totals_of(clients).judge(goal));
+            let of_each =
+                design.clients().map(|clients| self.totals_of(clients).judge(goal, goals));
             result = of_each.max_by_key(|result| result.value).unwrap_or(result);
         }
 
         // Requests that still hang have no latency yet, but can already break a goal for it.
-        if result.is_met && matches!(goal.metric, Metric::P50 | Metric::P95 | Metric::P99) {
+        if result.value <= goal.most && goal.metric.slow_share().is_some() {
             let late = self.state.ages_of_requests().filter(|age| *age > goal.most.max(OVERDUE));
-            let with_late = self.state.tally.with_more_latencies(totals, late).judge(goal);
-            if !with_late.is_met {
+            let with_late = self.state.tally.with_more_latencies(totals, late).judge(goal, goals);
+            if with_late.value > goal.most {
                 result = with_late;
             }
         }
@@ -143,15 +144,19 @@ impl Engine {
         };
         // In per cent: the factors by which `tests/sampling.rs` lets a sampled run differ from a
         // full one.
-        let factor = match result.goal.metric {
+        let factor = match result.deciding_metric() {
             Metric::Machines | Metric::Cost | Metric::Growth => return false,
             Metric::P95 | Metric::P99 if (0..self.design().parts.len()).any(is_near_full) => 250,
             Metric::P50 | Metric::P95 | Metric::P99 => 115,
             Metric::Errors | Metric::Backlog => 125,
             Metric::Stale | Metric::Lost | Metric::Duplicates | Metric::Clashes => 200,
         };
-        let low = result.value.min(result.goal.most);
-        let high = result.value.max(result.goal.most);
+        let (value, most) = match result.errors {
+            Some(errors) => (errors.share, errors.most),
+            None => (result.value, result.goal.most),
+        };
+        let low = value.min(most);
+        let high = value.max(most);
         self.scale() > 1 && high * 100 < low * factor
     }
 }

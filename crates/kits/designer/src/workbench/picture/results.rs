@@ -106,8 +106,13 @@ fn draw_tiles(sketch: &mut Sketch, area: Area, run: &Run, rows: usize) {
             _ => totals.requests() > 0,
         };
         let value = if is_known { metric.unit().show(totals.get(metric)) } else { "–".into() };
-        let is_missed = is_known
-            && goals.iter().any(|goal| goal.metric == metric && !totals.judge(*goal).is_met);
+        let goal = goals.iter().find(|goal| goal.metric == metric);
+        let result = goal.map(|goal| totals.judge(*goal, &goals));
+        let is_missed = is_known && result.is_some_and(|result| !result.is_met);
+        let label = match result.and_then(|result| result.errors) {
+            Some(_) => &format!("{short} of successes"),
+            None => label,
+        };
         let value = Text::name(&value).ink(if is_missed { Token::Red } else { Token::Ink });
         let [number, caption] = tile.rows(0.0, [sketch.lines(1); 2]);
         sketch.label(
