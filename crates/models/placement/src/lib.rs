@@ -40,8 +40,8 @@ pub use maglev::{
 };
 pub use method::{Method, Server};
 pub use placement::Placement;
-pub use rendezvous::{rendezvous_score, weighted_rendezvous_score};
-pub use ring::{MAX_POINTS, Point};
+pub use rendezvous::{Ranker, rendezvous_score, weighted_rendezvous_score};
+pub use ring::{MAX_POINTS, Point, point_count, point_limit};
 pub use slots::{
     SLOTS, key_slot, slots_create, slots_failover, slots_join, slots_join_at, slots_leave,
 };

@@ -41,7 +41,18 @@ fn weigh(score: u32, weight: u32) -> f64 {
 pub(super) struct RendezvousHasher {
     seed: u32,
     is_weighted: bool,
+    /// In ascending order of their servers.
     nodes: Vec<Node>,
+}
+
+/// Ranks servers by their rendezvous scores, for one key after another. It reuses its buffers,
+/// because an allocation takes longer than a score.
+pub struct Ranker<'a> {
+    hasher: &'a RendezvousHasher,
+    /// The `name-key` that is being hashed.
+    text: Vec<u8>,
+    /// The best nodes so far, the highest score first.
+    ranking: Vec<Scored<'a>>,
 }
 
 #[derive(Clone, Debug)]
@@ -104,43 +115,16 @@ impl RendezvousHasher {
         murmur3_x86_32(key, self.seed)
     }
 
-    /// Calls `visit` with each node and its score for the key.
-    fn for_each_score<'a>(&'a self, key: &[u8], mut visit: impl FnMut(Scored<'a>)) {
-        let mut text = Vec::new();
-        for node in &self.nodes {
-            text.clear();
-            text.extend_from_slice(&node.prefix);
-            text.extend_from_slice(key);
+    pub(super) fn ranker(&self) -> Ranker<'_> {
+        Ranker { hasher: self, text: Vec::new(), ranking: Vec::new() }
+    }
 
-            let hash = murmur3_x86_32(&text, self.seed);
-            let score =
-                if self.is_weighted { weigh(hash, node.weight).to_bits() } else { u64::from(hash) };
-            visit(Scored { score, node });
+    fn node_of(&self, server: u32) -> Option<&Node> {
+        // Nodes are in the places of their servers, unless a server with the weight 0 is left out.
+        match self.nodes.get(server as usize) {
+            Some(node) if node.server == server => Some(node),
+            _ => self.nodes.iter().find(|node| node.server == server),
         }
-    }
-
-    /// The server with the highest score for the key.
-    pub(super) fn winner(&self, key: &[u8]) -> Option<u32> {
-        let mut best: Option<Scored> = None;
-        self.for_each_score(key, |candidate| {
-            if best.is_none_or(|best| candidate.beats(best)) {
-                best = Some(candidate);
-            }
-        });
-        best.map(|best| best.node.server)
-    }
-
-    /// Appends the `n` servers with the highest scores for the key to `out`, the highest first.
-    pub(super) fn best(&self, key: &[u8], n: usize, out: &mut Vec<u32>) {
-        let mut ranking: Vec<Scored> = Vec::with_capacity(n.min(self.nodes.len()) + 1);
-        self.for_each_score(key, |candidate| {
-            let place = ranking.partition_point(|ranked| ranked.beats(candidate));
-            if place < n {
-                ranking.insert(place, candidate);
-                ranking.truncate(n);
-            }
-        });
-        out.extend(ranking.iter().map(|ranked| ranked.node.server));
     }
 
     /// The expected share of keys for each of the first `servers` servers.
@@ -155,6 +139,80 @@ impl RendezvousHasher {
             }
         }
         shares
+    }
+}
+
+impl<'a> Ranker<'a> {
+    /// Appends the `n` servers with the highest scores for the key to `out`, the highest first.
+    pub fn best(&mut self, key: &[u8], n: usize, out: &mut Vec<u32>) {
+        for node in &self.hasher.nodes {
+            self.rank(node, key, n);
+        }
+        self.move_ranking_to(out);
+    }
+
+    /// Like [`best`](Ranker::best), after `newcomers` have joined. `earlier_best` are the key's
+    /// best servers from before, the highest first, and all of them must still be there. No score
+    /// has changed, so only these and the newcomers can be the best now.
+    pub fn best_after_join(
+        &mut self,
+        key: &[u8],
+        earlier_best: &[u32],
+        newcomers: &[u32],
+        out: &mut Vec<u32>,
+    ) {
+        let Some(&weakest) = earlier_best.last() else { return };
+        if !self.is_beaten(key, weakest, newcomers) {
+            return out.extend_from_slice(earlier_best);
+        }
+        for &server in earlier_best.iter().chain(newcomers) {
+            if let Some(node) = self.hasher.node_of(server) {
+                self.rank(node, key, earlier_best.len());
+            }
+        }
+        self.move_ranking_to(out);
+    }
+
+    /// Whether one of the rivals has a higher score for the key than `server`.
+    fn is_beaten(&mut self, key: &[u8], server: u32, rivals: &[u32]) -> bool {
+        for &rival in rivals {
+            if let Some(rival) = self.hasher.node_of(rival)
+                && let Some(node) = self.hasher.node_of(server)
+                && self.score(rival, key).beats(self.score(node, key))
+            {
+                return true;
+            }
+        }
+        false
+    }
+
+    fn score(&mut self, node: &'a Node, key: &[u8]) -> Scored<'a> {
+        self.text.clear();
+        self.text.extend_from_slice(&node.prefix);
+        self.text.extend_from_slice(key);
+
+        let hash = murmur3_x86_32(&self.text, self.hasher.seed);
+        let is_weighted = self.hasher.is_weighted;
+        let score = if is_weighted { weigh(hash, node.weight).to_bits() } else { u64::from(hash) };
+        Scored { score, node }
+    }
+
+    /// Enters a node into the ranking, if it is among the best `n` so far.
+    fn rank(&mut self, node: &'a Node, key: &[u8], n: usize) {
+        let candidate = self.score(node, key);
+        // Most candidates lose to the last in the ranking, so the search starts there.
+        let mut place = self.ranking.len();
+        while place > 0 && candidate.beats(self.ranking[place - 1]) {
+            place -= 1;
+        }
+        if place < n {
+            self.ranking.insert(place, candidate);
+            self.ranking.truncate(n);
+        }
+    }
+
+    fn move_ranking_to(&mut self, out: &mut Vec<u32>) {
+        out.extend(self.ranking.drain(..).map(|ranked| ranked.node.server));
     }
 }
 

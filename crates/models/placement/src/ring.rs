@@ -180,7 +180,7 @@ pub(super) fn lower_bound(points: &[Point], position: u64, mut visit: impl FnMut
 
 /// How many points a plain ring gives a server: `vnodes` × `weight` %, rounded half up; at least 1
 /// unless the weight is 0.
-pub(super) fn point_count(vnodes: u32, weight: u32) -> u64 {
+pub fn point_count(vnodes: u32, weight: u32) -> u64 {
     if weight == 0 {
         return 0;
     }
@@ -190,7 +190,7 @@ pub(super) fn point_count(vnodes: u32, weight: u32) -> u64 {
 
 /// The most points that each of `servers` servers may have, so that the whole ring stays within
 /// [`MAX_POINTS`].
-pub(super) fn point_limit(servers: usize) -> u64 {
+pub fn point_limit(servers: usize) -> u64 {
     (u64::from(MAX_POINTS) / (servers as u64).max(1)).max(1)
 }
 

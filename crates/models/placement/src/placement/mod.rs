@@ -9,7 +9,7 @@ mod build;
 mod cost;
 
 use crate::cassandra::{cassandra_token, position_of, token_at};
-use crate::rendezvous::RendezvousHasher;
+use crate::rendezvous::{Ranker, RendezvousHasher};
 use crate::ring::{self, NO_OWNER, Point, Ring, lower_bound};
 use crate::server_set::ServerSet;
 use crate::slots::{SLOTS, UNCOVERED, key_slot};
@@ -122,7 +122,11 @@ impl Placement {
     /// The server that owns the key, if there is one.
     pub fn owner(&self, key: &[u8]) -> Option<u32> {
         match &self.lookup {
-            Lookup::Rendezvous(hasher) => hasher.winner(key),
+            Lookup::Rendezvous(hasher) => {
+                let mut best = Vec::new();
+                hasher.ranker().best(key, 1, &mut best);
+                best.pop()
+            }
             _ => self.owner_at(self.position(key)),
         }
     }
@@ -143,6 +147,14 @@ impl Placement {
     /// rendezvous hashing.
     pub fn needs_key(&self) -> bool {
         matches!(self.lookup, Lookup::Rendezvous(_))
+    }
+
+    /// For rendezvous hashing: a faster way to the [`replicas`](Placement::replicas) of many keys.
+    pub fn ranker(&self) -> Option<Ranker<'_>> {
+        match &self.lookup {
+            Lookup::Rendezvous(hasher) => Some(hasher.ranker()),
+            _ => None,
+        }
     }
 
     /// Appends the owner of each position to `out`, or `u32::MAX` where there is none. For
@@ -167,7 +179,7 @@ impl Placement {
     /// servers of the list; a slot without a master has none.
     pub fn replicas(&self, key: &[u8], n: usize, out: &mut Vec<u32>) {
         match &self.lookup {
-            Lookup::Rendezvous(hasher) => hasher.best(key, n, out),
+            Lookup::Rendezvous(hasher) => hasher.ranker().best(key, n, out),
             _ => self.replicas_at(self.position(key), n, out),
         }
     }
