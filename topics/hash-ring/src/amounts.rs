@@ -123,10 +123,7 @@ impl World {
 
     /// The size of the data without replicas.
     pub fn unreplicated(&self) -> u64 {
-        match self.settings().data_bytes() {
-            Some(bytes) if self.ranges.is_some() => bytes,
-            _ => self.setup.keys.len() as u64,
-        }
+        self.ranges.as_ref().map_or(self.setup.keys.len() as u64, |ranges| ranges.data_bytes)
     }
 
     pub fn unreplicated_unit(&self) -> Unit {

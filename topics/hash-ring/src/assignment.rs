@@ -7,7 +7,7 @@
 //! positions on the ring.
 
 use crate::cassandra::racks::Racks;
-use crate::model::{Bounded, bounded};
+use crate::model::{Bounded, Ranker, bounded};
 use crate::servers::NO_SERVER;
 use crate::settings::KeyPlacement;
 use crate::world::World;
@@ -36,16 +36,26 @@ pub struct Spill {
 }
 
 impl World {
-    /// Computes the owner and the holders of each key, and the load of each server.
-    pub(super) fn assign_keys(&mut self) {
+    /// Computes the owner and the holders of each key, and the load of each server. `old_live` are
+    /// the servers for which this was last done.
+    pub(super) fn assign_keys(&mut self, old_live: &[u16]) {
         self.racks = Rc::new(Racks::new(self.up().map(|(_, server)| server.rack).collect()));
 
+        let copies = self.replication_factor();
         let bounded = self.place_with_bounded_loads();
-        self.owners = Rc::new(self.find_owners(bounded.as_ref()));
-        self.holders = match self.replication_factor() {
-            1 => self.owners.clone(),
-            _ => Rc::new(self.find_holders()),
-        };
+        if let Some(ranker) = self.placement.ranker() {
+            self.holders = Rc::new(self.rank_holders(ranker, old_live));
+            self.owners = match copies {
+                1 => self.holders.clone(),
+                _ => Rc::new(self.holders.iter().step_by(copies).copied().collect()),
+            };
+        } else {
+            self.owners = Rc::new(self.find_owners(bounded.as_ref()));
+            self.holders = match copies {
+                1 => self.owners.clone(),
+                _ => Rc::new(self.find_holders()),
+            };
+        }
         self.count_keys_per_server();
 
         self.spills = Rc::default();
@@ -76,6 +86,45 @@ impl World {
         Some(bounded(&self.placement, &positions, &requests, self.live.len() as u32, bound_percent))
     }
 
+    /// The new value of `holders` under rendezvous hashing. Only a key that lacks a holder needs
+    /// the scores of all servers. Any other can move only to a server that has joined.
+    fn rank_holders(&self, mut ranker: Ranker, old_live: &[u16]) -> Vec<u16> {
+        let mut index_by_id = vec![None; self.servers.len()];
+        let mut newcomers = Vec::new();
+        for (index, id) in (0..).zip(self.live.iter()) {
+            index_by_id[usize::from(*id)] = Some(index);
+            if old_live.binary_search(id).is_err() {
+                newcomers.push(index);
+            }
+        }
+
+        let copies = self.replication_factor();
+        let mut all_holders = self.holders.to_vec();
+        all_holders.resize(self.setup.keys.len() * copies, NO_SERVER);
+        let mut remaining = Vec::new();
+        let mut best = Vec::new();
+        for (holders, key_id) in all_holders.chunks_mut(copies).zip(&self.setup.key_ids) {
+            remaining.clear();
+            for id in holders.iter() {
+                if let Some(&Some(index)) = index_by_id.get(usize::from(*id)) {
+                    remaining.push(index);
+                }
+            }
+
+            let key = self.setup.keys.get(*key_id);
+            best.clear();
+            if remaining.len() == copies {
+                ranker.best_after_join(key, &remaining, &newcomers, &mut best);
+            } else {
+                ranker.best(key, copies, &mut best);
+            }
+            for (nth, holder) in holders.iter_mut().enumerate() {
+                *holder = best.get(nth).map_or(NO_SERVER, |index| self.id_of(*index));
+            }
+        }
+        all_holders
+    }
+
     /// The id of each key's owner, by rank.
     fn find_owners(&self, bounded: Option<&Bounded>) -> Vec<u16> {
         let setup = &self.setup;
@@ -83,10 +132,6 @@ impl World {
 
         if let Some(bounded) = bounded {
             let owner = |key_id: &u32| id_or_none(bounded.owner.get(*key_id as usize).copied());
-            return setup.key_ids.iter().map(owner).collect();
-        }
-        if self.placement.needs_key() {
-            let owner = |key_id: &u32| id_or_none(self.placement.owner(setup.keys.get(*key_id)));
             return setup.key_ids.iter().map(owner).collect();
         }
 
@@ -104,11 +149,7 @@ impl World {
         let mut indices = Vec::new();
         for (rank, holders) in all_holders.chunks_mut(copies).enumerate() {
             indices.clear();
-            if self.placement.needs_key() {
-                self.placement.replicas(setup.keys.get(setup.key_ids[rank]), copies, &mut indices);
-            } else {
-                self.replicas_at(setup.positions[rank], copies, &mut indices);
-            }
+            self.replicas_at(setup.positions[rank], copies, &mut indices);
 
             // With bounded loads, the owner need not be the first server that the placement names.
             let owner = self.owners[rank];

@@ -4,12 +4,12 @@
 use crate::amounts::{Unit, rate_text, time_text};
 use crate::cassandra::rack_name;
 use crate::cassandra::ranges::Ranges;
-use crate::change::{Cause, Change};
+use crate::change::{Cause, Change, Takeover};
 use crate::servers::NO_SERVER;
 use crate::settings::KeyPlacement;
 use crate::subjects;
 use crate::world::World;
-use explainer::words::{count, number, percent};
+use explainer::words::{count, number, percent, whole_percent};
 use explainer::{Tone, impossible};
 use sim::Micros;
 
@@ -27,18 +27,18 @@ impl Caption {
     }
 }
 
+/// “1 key has”, “12 keys have”.
+fn keys_have(keys: u64) -> String {
+    let verb = if keys == 1 { "has" } else { "have" };
+    format!("{} {verb}", count(keys, "key"))
+}
+
 impl World {
     /// Logs the first event: the number of keys and servers, and how the placement works.
     pub(super) fn announce_start(&mut self) {
         let head = format!("{}.", self.cluster_text());
         let mut text = format!("{}: {}.", self.settings().placement_label(), self.rule_text());
-        if self.setup.omitted_keys > 0 {
-            let scores = self.live.len();
-            let omitted = number(self.setup.omitted_keys);
-            text += &format!(
-                " Each key needs {scores} scores, so {omitted} keys are left out to save time."
-            );
-        }
+        text += &self.limits_at_start_text();
 
         // Pasted servers may be down from the start.
         let down: Vec<u16> = (0..self.servers.len() as u16).filter(|id| !self.is_up(*id)).collect();
@@ -103,18 +103,16 @@ impl World {
         )
     }
 
-    /// Logs the latest change. `old_holders` is the value of `holders` before it.
-    pub(super) fn announce_change(&mut self, old_holders: &[u16]) {
-        let Some(change) = &self.change else {
-            return impossible!("a change is stored before it is announced");
-        };
+    /// Logs a change. `old_owners` is the value of `owners` before it, and `newly_lost` is what it
+    /// has added to `lost_amount`.
+    pub(super) fn announce_change(&mut self, change: &Change, old_owners: &[u16], newly_lost: u64) {
         let id = change.cause.server();
         let name = self.server_name(id);
 
         let Caption { head, text, tone } = match change.cause {
-            Cause::Join(_) => self.join_caption(change, old_holders),
-            Cause::Leave(_) => self.leave_caption(name),
-            Cause::Crash(_) | Cause::Overload(_) => self.failure_caption(change),
+            Cause::Join(_) => self.join_caption(change, old_owners),
+            Cause::Leave(_) => self.leave_caption(id, old_owners),
+            Cause::Crash(_) | Cause::Overload(_) => self.failure_caption(change, newly_lost),
             Cause::Weight(_) => {
                 let weight = self.weight_of(id);
                 Caption::plain(format!("The weight of {name} is now {weight}%."), self.moved_text())
@@ -127,7 +125,7 @@ impl World {
         self.log_event(change.at, head, text, tone, subjects::server_if_any(id));
     }
 
-    fn join_caption(&self, change: &Change, old_holders: &[u16]) -> Caption {
+    fn join_caption(&self, change: &Change, old_owners: &[u16]) -> Caption {
         if change.newcomers() > 1 {
             let head = format!("{} servers join.", change.newcomers());
             return Caption::plain(head, self.moved_text());
@@ -144,52 +142,37 @@ impl World {
         };
 
         let mut text = match self.unit() {
-            Unit::Keys => self.unreplicated_join_text(change, old_holders),
+            Unit::Keys => self.takeover_text(id, &self.takeover(id, old_owners)),
             Unit::Replicas | Unit::Bytes => self.moved_text(),
         };
         if let Some(rack) = change.only_relieved_rack {
             text += &format!(" Only {} is relieved.", rack_name(rack));
         }
         text += self.newcomer_caveat(id);
+        text += &self.unallocated_tokens_text(id);
         Caption::plain(head, text)
     }
 
     /// Without replication: what a joining server takes, and from how many others.
-    fn unreplicated_join_text(&self, change: &Change, old_owners: &[u16]) -> String {
-        let id = change.cause.server();
-        let mut has_given = vec![false; self.servers.len()];
-        let mut taken_by_newcomer: u64 = 0;
-        for (&old, &new) in old_owners.iter().zip(self.owners.iter()) {
-            if old == new {
-                continue;
-            }
-            if let Some(has_given) = has_given.get_mut(usize::from(old)) {
-                *has_given = true;
-            }
-            if new == id {
-                taken_by_newcomer += 1;
-            }
-        }
-        let givers = has_given.iter().filter(|has_given| **has_given).count();
-
+    fn takeover_text(&self, id: u16, takeover: &Takeover) -> String {
         let arcs = match self.point_count(id) {
             0 => String::new(),
             1 => "Its point takes over one arc: ".to_string(),
             points => format!("Each of its {} virtual nodes takes over an arc: ", number(points)),
         };
-        // The server may take over keys whose only replica was lost in an earlier crash.
-        let takes_only_lost_keys =
-            taken_by_newcomer > 0 && change.transfers.is_empty() && !self.lost.is_empty();
-        let outcome = if taken_by_newcomer != self.moved() {
-            let taken = number(taken_by_newcomer);
+        let lost = takeover.lost_keys;
+        let outcome = if takeover.keys != self.moved() {
+            let taken = number(takeover.keys);
             let name = self.server_name(id);
             format!("change their owner, but only {taken} of them go to {name}")
-        } else if takes_only_lost_keys {
+        } else if lost > 0 && lost == takeover.keys {
             "belong to it now, but their values are lost".to_string()
-        } else if givers == 0 {
+        } else if lost > 0 {
+            format!("belong to it now, but the values of {} are lost", number(lost))
+        } else if takeover.givers == 0 {
             "move to it".to_string()
         } else {
-            format!("move to it from {}", count(givers, "server"))
+            format!("move to it from {}", count(takeover.givers, "server"))
         };
 
         let moved = Unit::Keys.part_text(self.moved(), self.total());
@@ -197,15 +180,21 @@ impl World {
         format!("{arcs}{moved} {outcome}. {unmoved}")
     }
 
-    fn leave_caption(&self, name: &str) -> Caption {
+    fn leave_caption(&self, id: u16, old_owners: &[u16]) -> Caption {
+        let name = self.server_name(id);
         let wanted = self.replication_factor();
         if self.live.len() >= wanted {
             let head = format!("{name} leaves and hands its keys over.");
-            return Caption::plain(head, self.moved_text());
+            let mut text = self.moved_text();
+            let lost = self.lost.iter().filter(|rank| old_owners[**rank as usize] == id).count();
+            if lost > 0 && self.unit() != Unit::Bytes {
+                text += &format!(" It had no value for {}, lost earlier.", count(lost, "key"));
+            }
+            return Caption::plain(head, text);
         }
 
         let replicas = count(self.replicas_per_key(), "replica");
-        let mut text = format!("Each key has only {replicas} instead of {wanted}.");
+        let mut text = format!("A key can have only {replicas} instead of {wanted}.");
         if self.settings().placement == KeyPlacement::Cassandra {
             text += " Cassandra refuses such a decommission unless you force it.";
         }
@@ -213,37 +202,44 @@ impl World {
         Caption { head, text, tone: Tone::Warn }
     }
 
-    fn failure_caption(&self, change: &Change) -> Caption {
-        let name = self.server_name(change.cause.server());
-        let failed = change.servers_before.saturating_sub(change.servers_after);
+    fn failure_caption(&self, change: &Change, newly_lost: u64) -> Caption {
+        let servers = self.changed_servers_text(change);
         let head = if matches!(change.cause, Cause::Crash(_)) {
-            format!("{name} crashes.")
-        } else if failed <= 1 {
-            format!("{name} fails under its load.")
+            format!("{servers} crashes.")
+        } else if change.further_servers() == 0 {
+            format!("{servers} fails under its load.")
         } else {
-            format!("{name} and {} more fail under their load.", number(failed - 1))
+            format!("{servers} fail under their load.")
         };
 
-        let is_bad = change.lost_keys > 0 || self.owners.contains(&NO_SERVER);
+        let is_bad = newly_lost > 0 || self.owners.contains(&NO_SERVER);
         let tone = if is_bad { Tone::Bad } else { Tone::Warn };
-        Caption { head, text: self.failure_text(change), tone }
+        Caption { head, text: self.failure_text(newly_lost), tone }
     }
 
-    /// Where the keys of a failed server go, and how many are lost.
-    fn failure_text(&self, change: &Change) -> String {
+    /// The servers that have joined, left or failed in a change: “cache-1”, “cache-1 and 2 more”.
+    pub(super) fn changed_servers_text(&self, change: &Change) -> String {
+        let name = self.server_name(change.cause.server());
+        match change.further_servers() {
+            0 => name.into(),
+            further => format!("{name} and {} more", number(further)),
+        }
+    }
+
+    /// Where the keys of a failed server go, and how much is lost.
+    fn failure_text(&self, newly_lost: u64) -> String {
         let unit = self.unit();
-        let orphans = self.keys_without_owner();
-        let moved = count(self.moved(), "key");
+        let orphans = self.keys_without_owner() as u64;
         let mut text = if self.live.is_empty() && unit == Unit::Bytes {
             "No server is left.".into()
         } else if orphans > 0 {
-            format!("{} keys have no owner now.", number(orphans))
+            format!("{} no owner now.", keys_have(orphans))
         } else if unit != Unit::Keys {
             self.moved_text()
-        } else if change.lost_keys > 0 {
-            format!("{moved} have another owner now.")
+        } else if newly_lost > 0 {
+            format!("{} another owner now.", keys_have(self.moved()))
         } else {
-            format!("{moved} have another owner now. {}", self.unmoved_text())
+            format!("{} another owner now. {}", keys_have(self.moved()), self.unmoved_text())
         };
 
         if orphans > 0 && self.settings().placement == KeyPlacement::Redis {
@@ -253,10 +249,8 @@ impl World {
             text = format!("Nothing moves by itself. After “nodetool removenode”, {text}");
         }
 
-        if unit == Unit::Bytes && self.lost_amount() > 0 {
-            text += &format!(" In all, {} are lost.", unit.text(self.lost_amount()));
-        } else if unit != Unit::Bytes && change.lost_keys > 0 {
-            text += &format!(" The failure loses {}.", count(change.lost_keys, "key"));
+        if newly_lost > 0 {
+            text += &format!(" The failure loses {}.", self.unreplicated_unit().text(newly_lost));
         }
         text
     }
@@ -278,7 +272,9 @@ impl World {
 
         let owner_id = self.owner_of_key(hot_key.id);
         let owner = self.server_name(owner_id);
-        let destination = if self.spills.is_empty() {
+        let destination = if owner_id == NO_SERVER {
+            "No server answers them.".into()
+        } else if self.servers_of_hot_key() == 1 {
             let load = number(self.load_of(owner_id));
             format!("All of these requests go to {owner}, which now gets {load} requests/s.")
         } else {
@@ -288,11 +284,13 @@ impl World {
             )
         };
 
-        let share = hot_key.percent;
+        // Requests are whole numbers, so with few keys the share is not the one that was asked for.
+        let requests = self.hot_requests(hot_key);
+        let share = whole_percent(requests as f64 / self.total_requests().max(1) as f64);
         let total = number(self.total_requests());
         Caption {
             head: format!("{} becomes a hot key.", self.key_name(hot_key.id)),
-            text: format!("It gets {share}% of all {total} requests/s. {destination}"),
+            text: format!("It gets {share} of all {total} requests/s. {destination}"),
             tone: Tone::Warn,
         }
     }
@@ -328,6 +326,7 @@ impl World {
     fn unmoved_text(&self) -> String {
         match self.total() - self.moved() {
             0 => "No key stays where it was.".into(),
+            1 => "The other key stays where it is.".into(),
             unmoved => format!("The other {} stay where they are.", number(unmoved)),
         }
     }
@@ -350,10 +349,17 @@ impl World {
             }
             (Unit::Replicas, 1) => "1 replica is now on its new server.".into(),
             (Unit::Replicas, _) => format!("{} are now on their new servers.", unit.text(copied)),
+            (Unit::Bytes, _) if change.changes_in_handover > 1 => {
+                format!("For the last change, {} have arrived.", unit.text(copied))
+            }
             (Unit::Bytes, _) => format!("{} have arrived.", unit.text(copied)),
         };
 
-        let is_join = matches!(change.cause, Cause::Join(_));
+        let merged_changes = self.merged_changes(change);
+        if let Some(changes) = merged_changes {
+            text += &format!(" The handover was for the last {changes} changes together.");
+        }
+        let is_join = matches!(change.cause, Cause::Join(_)) && merged_changes.is_none();
         if is_join && unit == Unit::Bytes {
             text += " The senders free their disks only with “nodetool cleanup”.";
         }

@@ -77,10 +77,25 @@ pub struct Change {
     pub lost_keys: u32,
 }
 
+/// What one joining server takes over, if each key has one replica.
+pub struct Takeover {
+    /// The keys that belong to it now.
+    pub keys: u64,
+    /// How many of these were lost in an earlier failure, and so have no value to hand over.
+    pub lost_keys: u64,
+    /// How many servers owned the others.
+    pub givers: usize,
+}
+
 impl Change {
     /// How many servers have joined. If there are several, `cause` names the last.
     pub fn newcomers(&self) -> u32 {
         self.servers_after.saturating_sub(self.servers_before)
+    }
+
+    /// How many servers have joined, left or failed together with that of `cause`.
+    pub fn further_servers(&self) -> u32 {
+        self.servers_after.abs_diff(self.servers_before).saturating_sub(1)
     }
 
     /// Whether this is the server of `cause`, or one that has joined together with it.
@@ -104,7 +119,9 @@ impl World {
         self.balance_before = self.balance(World::stored);
         let old_owners = self.owners.clone();
         let old_holders = self.holders.clone();
-        let servers_before = self.live.len() as u32;
+        let old_live = self.live.clone();
+        let servers_before = old_live.len() as u32;
+        let lost_before = self.lost_amount();
         let old_total_weight = self.total_weight();
 
         // This change's handover replaces an unfinished one. The holders that were still waiting
@@ -112,6 +129,8 @@ impl World {
         let unfinished_changes =
             self.change_under_way(at).map_or(0, |change| change.changes_in_handover);
         self.queue.retain(|_, pending| !matches!(pending, Pending::HandoverEnds));
+        // The rest of a lookup would describe the cluster as it was before this change.
+        self.queue.retain(|_, pending| !matches!(pending, Pending::Narration(_)));
         let previous_handover = if unfinished_changes == 0 {
             self.confirmed_holders = old_holders.clone();
             PreviousHandover::Finished
@@ -126,9 +145,9 @@ impl World {
             self.rebuild_placement(cause, edit);
             self.report_ring();
         }
-        self.assign_keys();
+        self.assign_keys(&old_live);
         if let Some(ranges) = &self.ranges {
-            self.ranges = ranges.after_change(self, previous_handover).map(Rc::new);
+            self.ranges = Some(Rc::new(ranges.after_change(self, previous_handover)));
         }
 
         let mut change = Change {
@@ -148,10 +167,10 @@ impl World {
         self.begin_handover(&mut change);
         self.add_to_totals(&change, previous_handover);
         self.bump_revision(&(at, cause));
-        self.change = Some(change);
+        self.change = Some(change.clone());
 
-        self.announce_change(&old_holders);
-        self.update_checks(at, Some((cause, &old_owners)));
+        self.announce_change(&change, &old_owners, self.lost_amount() - lost_before);
+        self.update_checks(at, Some((&change, &old_owners)));
         self.schedule_overload_failures(at);
     }
 
@@ -189,6 +208,25 @@ impl World {
         self.placement = Rc::new(placement);
     }
 
+    /// What the server with this id has taken over from `old_owners`.
+    pub(super) fn takeover(&self, id: u16, old_owners: &[u16]) -> Takeover {
+        let mut takeover = Takeover { keys: 0, lost_keys: 0, givers: 0 };
+        let mut has_given = vec![false; self.servers.len()];
+        for (rank, (&old, &new)) in (0..).zip(old_owners.iter().zip(self.owners.iter())) {
+            if new != id {
+                continue;
+            }
+            takeover.keys += 1;
+            if self.is_lost(rank) {
+                takeover.lost_keys += 1;
+            } else if let Some(has_given) = has_given.get_mut(usize::from(old)) {
+                *has_given = true;
+            }
+        }
+        takeover.givers = has_given.iter().filter(|has_given| **has_given).count();
+        takeover
+    }
+
     /// The sum of the weights of the servers in the placement.
     fn total_weight(&self) -> u64 {
         self.live.iter().map(|id| u64::from(self.weight_of(*id))).sum()
@@ -213,7 +251,10 @@ impl World {
 
         let mut moved = 0;
         for (new, old) in self.holders.chunks(copies).zip(old_holders.chunks(copies)) {
-            moved += new.iter().filter(|id| !old.contains(id) && counts_as_holder(**id)).count();
+            if new != old {
+                let is_new = |id: &&u16| !old.contains(id) && counts_as_holder(**id);
+                moved += new.iter().filter(is_new).count();
+            }
         }
         moved as u32
     }
@@ -226,18 +267,27 @@ impl World {
         }
 
         let copies = self.replication_factor();
+        let before = u64::from(servers_before.max(1));
         let mut moved = 0;
         for &hash in &self.setup.mod_n_hashes {
-            let is_new =
-                |index: &u64| !mod_n_holders(hash, servers_before, copies).any(|old| old == *index);
-            moved += mod_n_holders(hash, servers_after, copies).filter(is_new).count();
+            // The old holders are the owner and the next servers, around the end of the list.
+            let old_owner = hash % before;
+            for index in mod_n_holders(hash, servers_after, copies) {
+                let distance =
+                    if index >= old_owner { index - old_owner } else { index + before - old_owner };
+                if index >= before || distance >= copies as u64 {
+                    moved += 1;
+                }
+            }
         }
-        moved as u32
+        moved
     }
 }
 
 /// The indices, in a list of servers, at which hash mod N has the replicas of a key.
 pub fn mod_n_holders(hash: u64, servers: u32, copies: usize) -> impl Iterator<Item = u64> {
     let servers = u64::from(servers.max(1));
-    (0..servers.min(copies as u64)).map(move |nth| (hash % servers + nth) % servers)
+    let owner = hash % servers;
+    let unwrapped = owner..owner + servers.min(copies as u64);
+    unwrapped.map(move |index| if index < servers { index } else { index - servers })
 }

@@ -1,5 +1,6 @@
 //! The *handover* after a change of the cluster: servers that have a key's data copy it to the
-//! key's new holders. A key whose old holders have all crashed is lost.
+//! key's new holders. A key is lost if its old holders have all crashed, or if no server is left
+//! to take it.
 //!
 //! Keys are identified by their *rank*: their index in the order of the positions on the ring.
 
@@ -157,12 +158,15 @@ impl World {
 /// Who copies a key to whom when its holders change from `old` to `new`, as (sender, receiver).
 ///
 /// Each server that is only in `new` receives it. The sender is the server whose place it takes, or
-/// else the first old one. `None` if no old server has the data.
+/// else the first old one. `None` if no old server has the data, or no new one can take it.
 pub fn senders_and_receivers(
     old: &[u16],
     new: &[u16],
     has_data: impl Fn(u16) -> bool,
 ) -> Option<impl Iterator<Item = (u16, u16)>> {
+    if new.iter().all(|id| *id == NO_SERVER) {
+        return None;
+    }
     let first_with_data = old.iter().copied().find(|id| has_data(*id))?;
     let mut displaced = old.iter().copied().filter(move |id| has_data(*id) && !new.contains(id));
     let receivers = new_holders(old, new);

@@ -14,6 +14,7 @@ mod failures;
 mod handover;
 mod import;
 pub mod keys;
+mod limits;
 mod listing;
 mod lookup;
 mod naming;
@@ -135,6 +136,7 @@ impl Explainer for World {
             "The typical range is the 10th to the 90th percentile of 20 to 200 rings with other \
              server names or random tokens. Rings with over 16,384 points, or under 15 keys for \
              each server, have none.",
+            "The steps of a lookup are the mean over at most 500 of the run’s keys.",
             "A lost key stays lost. A real cache would load it again from the database.",
             "Each key gets one request per second, which only its first replica answers, and a \
              server fails after 3 s above its capacity. Real servers slow down first.",
@@ -143,13 +145,39 @@ impl Explainer for World {
              on the next servers of the list (or of the table).",
             "With Redis Cluster, the replicas of a master run on the next servers of the list, \
              and one of them takes over all slots of a failed master. A master that comes back \
-             gets slots by resharding; a real master comes back as a replica.",
+             gets slots by resharding; a real master comes back as a replica. The keys of a slot \
+             without a master are lost, even if they were still on their way to it.",
         ],
         agreement: include_str!("../agreement.txt"),
-        corrections: &[Correction {
-            what: "the numbers count all replicas of a key, and not only its first",
-            touches: &["copies=2", "copies=3", "copies=4", "copies=5"],
-        }],
+        corrections: &[
+            Correction {
+                what: "the numbers count all replicas of a key, and not only its first",
+                touches: &["copies=2", "copies=3", "copies=4", "copies=5"],
+            },
+            Correction {
+                what: "a search counts each point once, and a change of the cluster ends a lookup",
+                touches: &["lookup"],
+            },
+            Correction {
+                what: "data is also lost if no server is left to take it, or if none of the run’s \
+                       keys lies in it",
+                touches: &[
+                    "leave&crash",
+                    "leave&capacity",
+                    "resize&crash",
+                    "resize&capacity",
+                    "placement=redis&crash",
+                    "placement=redis&capacity",
+                    "data&crash",
+                    "data&capacity",
+                ],
+            },
+            Correction {
+                what: "a ring that grows beyond 100,000 tokens goes on counting bytes, and a \
+                       weight that needs too many points is refused",
+                touches: &["data&vnodes>49", "weight&vnodes>209"],
+            },
+        ],
     };
     const RELATED: &'static [Related] = &[("Sharding: which key should decide?", "#/sharding")];
     const STROKES: Option<&'static dyn Strokes<Self>> = Some(&picture::RingGestures);

@@ -47,6 +47,8 @@ pub struct Lookup {
     /// The key's hash in the form that the placement uses, such as `0x2f61a90c` or `slot 11058`.
     pub hash_text: String,
     pub search: Search,
+    /// How many points the ring had at the time.
+    pub ring_points: u32,
     pub owner: u16,
     /// With bounded loads: the first server clockwise, if it was full and the key went to another
     /// server.
@@ -86,6 +88,7 @@ impl Lookup {
             position,
             hash_text: world.placement.format_key_hash(bytes),
             search,
+            ring_points: world.placement.points().len() as u32,
             owner,
             full_server: (first_choice != owner).then_some(first_choice),
             walk,
@@ -129,6 +132,10 @@ impl Lookup {
         matches!(self.search, Search::Binary(_))
     }
 
+    fn is_lost(&self, world: &World) -> bool {
+        stored_rank(world, &self.key, self.position).is_some_and(|rank| world.is_lost(rank as u32))
+    }
+
     /// An entry of the event log for each step.
     pub fn events(&self, world: &World) -> Vec<Event> {
         let mut events = vec![self.hash_event(world)];
@@ -137,7 +144,7 @@ impl Lookup {
         }
         events.push(self.search_event(world));
         events.push(self.owner_event(world));
-        if !self.replicas.is_empty() {
+        if !self.replicas.is_empty() && !self.is_lost(world) {
             events.push(self.replicas_event(world));
         }
         events
@@ -163,11 +170,10 @@ impl Lookup {
         let at = self.search_begins_at();
         match &self.search {
             Search::Binary(probes) => {
-                let compared = probes.len();
-                let points = number(world.placement.points().len());
+                let seen = distinct_points(probes);
+                let points = number(self.ring_points);
                 let head = "A binary search finds the next point clockwise.".into();
-                let text =
-                    format!("It compares the key with {compared} of the {points} sorted points.");
+                let text = format!("It looks at {seen} of the {points} sorted points.");
                 plain_event(at, head, text)
             }
             Search::Computed(computation) => {
@@ -193,10 +199,13 @@ impl Lookup {
     }
 
     fn owner_event(&self, world: &World) -> Event {
+        let owner = world.server_name(self.owner);
         let head = if self.owner == NO_SERVER {
             "No server holds the key.".into()
+        } else if self.is_lost(world) {
+            format!("{owner} owns the key, but its value is lost.")
         } else {
-            format!("{} holds the key.", world.server_name(self.owner))
+            format!("{owner} holds the key.")
         };
         let text = if let Some(full_server) = self.full_server {
             let full = world.server_name(full_server);
@@ -258,6 +267,11 @@ impl World {
     }
 }
 
+/// How many points a search has looked at. It may come back to one of them as its result.
+pub fn distinct_points(probes: &[u32]) -> usize {
+    (0..probes.len()).filter(|nth| !probes[..*nth].contains(&probes[*nth])).count()
+}
+
 fn plain_event(at: Micros, head: String, text: String) -> Event {
     Event { at, head, text, tone: Tone::Plain, subject: None }
 }
@@ -265,13 +279,16 @@ fn plain_event(at: Micros, head: String, text: String) -> Event {
 /// How a placement without a search gets from the key to its owner.
 fn computation_text(world: &World, key: &[u8], owner: u16) -> String {
     let servers = world.live.len() as u32;
+    if servers == 0 {
+        return "No server is up".into();
+    }
     let hash = world.settings().hash().hash(key);
     let hash_text = world.placement.format_key_hash(key);
     let owner = world.hashed_name(owner);
 
     match world.settings().placement {
         KeyPlacement::ModN => {
-            let remainder = hash % u64::from(servers.max(1));
+            let remainder = hash % u64::from(servers);
             format!("{hash_text} mod {servers} = {remainder}, with servers counted from 0")
         }
         KeyPlacement::Jump => jumps_text(&jump_path(hash, servers), servers),
@@ -287,8 +304,8 @@ fn jumps_text(buckets: &[u32], servers: u32) -> String {
     let numbers: Vec<String> = buckets.iter().map(|bucket| (bucket + 1).to_string()).collect();
     let path = numbers.join(" → ");
     format!(
-        "The key jumps through the server numbers {path}. Its next jump would go past {servers}, \
-         the last one"
+        "In the list of running servers, the key jumps through the places {path}. Its next jump \
+         would go past {servers}, the last one"
     )
 }
 

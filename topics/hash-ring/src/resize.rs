@@ -1,7 +1,7 @@
 //! A *resize*: servers join or leave one at a time, until the cluster has a given size. Each step
 //! is an ordinary change. Only its handover is shorter, so that many steps can be watched.
 
-use crate::servers::{MAX_SERVERS, NO_SERVER};
+use crate::servers::NO_SERVER;
 use crate::world::{Pending, World};
 use explainer::Tone;
 use explainer::words::{count, number, within};
@@ -43,14 +43,14 @@ impl World {
                 number(steps)
             ));
         }
-        if self.servers.len() + size.saturating_sub(present) > MAX_SERVERS {
-            return Err(format!("a run has {MAX_SERVERS} servers at most, with those that left"));
+        if size > present {
+            self.check_room_for(steps)?;
         }
 
         self.queue.retain(|_, pending| !matches!(pending, Pending::Resize(_)));
         if steps == 0 {
             let head = format!("The cluster already has {}.", count(size, "server"));
-            self.log_event(at, head, "Nothing has to move.".into(), Tone::Plain, None);
+            self.log_event(at, head, "No server joins or leaves.".into(), Tone::Plain, None);
             return Ok(());
         }
 

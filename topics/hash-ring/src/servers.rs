@@ -13,8 +13,6 @@ use std::rc::Rc;
 /// Means “no server” in lists of server ids. These lists have an entry for each of up to a million
 /// keys, and an `Option` would double their size.
 pub const NO_SERVER: u16 = u16::MAX;
-/// The most servers in one run, including those that are down or have left.
-pub const MAX_SERVERS: usize = 2_000;
 /// Weights are in per cent.
 pub const NORMAL_WEIGHT: u32 = 100;
 

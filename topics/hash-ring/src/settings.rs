@@ -3,15 +3,12 @@
 
 use crate::amounts::GB;
 use crate::cassandra::USUAL_REPLICAS;
-use crate::cassandra::allocator::MOST_ALLOCATED_TOKENS;
-use crate::cassandra::ranges::MOST_RANGES;
+use crate::limits::most_rendezvous_keys;
 use crate::model::{HashFn, KETAMA_POINTS, KETAMA_WEIGHTED_POINTS};
 use crate::picture::FEW_KEYS;
-use crate::resize::MOST_STEPS;
 use crate::shop::TREES;
 use crate::typical::sample_name;
 use explainer::settings::{Choice, RealDefaults, RealName};
-use explainer::words::number;
 use explainer::{Assignment, Kind, Percent, SettingRules};
 use serde::{Deserialize, Serialize};
 
@@ -256,24 +253,15 @@ impl SettingRules for Settings {
         }
     }
 
-    fn caveats(&self) -> Vec<(Setting, String)> {
-        let mut caveats = Vec::new();
-        let target = self.resize_target as usize;
-        if target > 0 && target.abs_diff(self.servers) > MOST_STEPS {
-            let text = format!("One resize adds or removes at most {MOST_STEPS} servers.");
-            caveats.push((Setting::ResizeTarget, text));
-        }
+    fn limit(&self, setting: Setting) -> Option<i64> {
+        let is_limited = setting == Setting::Keys && self.placement == KeyPlacement::Rendezvous;
+        is_limited.then(|| most_rendezvous_keys(self.servers) as i64)
+    }
 
-        if self.placement != KeyPlacement::Cassandra {
-            return caveats;
-        }
-        if self.allocation == Allocation::Allocated {
+    fn caveats(&self) -> Vec<(Setting, String)> {
+        let mut caveats = self.limit_caveats();
+        if self.allocates_tokens() {
             caveats.extend(self.allocator_caveats());
-        }
-        if self.data_gb > 0 && self.initial_points() >= MOST_RANGES {
-            let limit = number(MOST_RANGES);
-            let text = format!("From {limit} tokens on, this page counts keys and not bytes.");
-            caveats.push((Setting::DataGb, text));
         }
         caveats
     }
@@ -306,17 +294,11 @@ impl Settings {
     fn allocator_caveats(&self) -> Vec<(Setting, String)> {
         let mut caveats = Vec::new();
         let has_too_few_racks = (2..self.replication_factor).contains(&(self.racks as usize));
-        let tokens_after_a_join = self.initial_points() + self.vnodes as usize;
         if has_too_few_racks {
             let text = "Cassandra’s allocator needs one rack, or at least as many racks as \
                         replicas. Otherwise a rack’s second node refuses to start; here it gets \
                         random tokens.";
             caveats.push((Setting::Racks, text.into()));
-        } else if tokens_after_a_join > MOST_ALLOCATED_TOKENS {
-            let limit = number(MOST_ALLOCATED_TOKENS);
-            let text =
-                format!("This page allocates up to {limit} tokens. Further ones are random.");
-            caveats.push((Setting::Allocation, text));
         }
 
         if self.replication_factor != USUAL_REPLICAS {
@@ -326,6 +308,11 @@ impl Settings {
             caveats.push((Setting::ReplicationFactor, text.into()));
         }
         caveats
+    }
+
+    /// Whether Cassandra's nodes ask the allocator for their tokens.
+    pub fn allocates_tokens(&self) -> bool {
+        self.placement == KeyPlacement::Cassandra && self.allocation == Allocation::Allocated
     }
 
     /// The number of points (or tokens) at the start, if each server has `vnodes` of them.

@@ -4,6 +4,7 @@
 use crate::cassandra::choose_tokens;
 use crate::import::Data;
 use crate::keys::{KeySet, generate_keys};
+use crate::limits::most_rendezvous_keys;
 use crate::model::{self, Method, Placement};
 use crate::servers::{NO_SERVER, NORMAL_WEIGHT, Server, State};
 use crate::settings::{KeyPlacement, Names, Settings};
@@ -13,9 +14,6 @@ use sim::order;
 use std::cell::Cell;
 use std::rc::Rc;
 
-/// The maximum number of scores (keys × servers) for rendezvous hashing. Excess keys are dropped,
-/// with a note in the event log.
-const MAX_SCORES: usize = 4_000_000;
 pub const RENDEZVOUS_SEED: u32 = 0;
 
 /// The part of a run that never changes: settings and keys.
@@ -34,7 +32,7 @@ pub struct Setup {
     pub positions: Vec<u64>,
     /// The hash of each key, by rank. Used to count how many keys hash mod N would move.
     pub(super) mod_n_hashes: Vec<u64>,
-    /// The number of keys dropped to keep rendezvous hashing within `MAX_SCORES`.
+    /// The number of keys beyond `most_rendezvous_keys`, which the run leaves out.
     pub omitted_keys: usize,
     /// How many requests/s each server can handle. `None`: there is no limit.
     pub capacity: Option<u64>,
@@ -91,7 +89,7 @@ impl Setup {
     }
 }
 
-/// The keys of a run, and how many more were left out to stay within `MAX_SCORES`.
+/// The keys of a run, and how many more were left out to stay within `most_rendezvous_keys`.
 fn initial_keys(
     settings: &Settings,
     seed: u64,
@@ -104,7 +102,7 @@ fn initial_keys(
         None => generate_keys(settings.keys, seed),
     };
 
-    let limit = (MAX_SCORES / servers.max(1)).max(100);
+    let limit = most_rendezvous_keys(servers);
     if settings.placement == KeyPlacement::Rendezvous && keys.len() > limit {
         return (Rc::new(keys.truncated(limit)), keys.len() - limit);
     }

@@ -4,7 +4,6 @@
 //! *peaks*. A peak is the fullest server's amount as a multiple of the mean.
 
 use crate::amounts::ratio_text;
-use crate::cassandra::TokenOrigin;
 use crate::model::{Placement, cassandra_tokens_for};
 use crate::settings::KeyPlacement;
 use crate::start::placement_method;
@@ -72,7 +71,7 @@ impl World {
 
     fn can_sample_rings(&self) -> bool {
         let has_random_points = self.settings().placement != KeyPlacement::Cassandra
-            || self.up().all(|(_, server)| server.token_origin == TokenOrigin::Random);
+            || self.up().all(|(_, server)| server.token_origin.is_random());
         // Otherwise every server has every key.
         let shares_can_differ = self.live.len() > self.replication_factor();
         let has_enough_keys = self.unreplicated() >= (FEWEST_KEYS_EACH * self.live.len()) as u64;

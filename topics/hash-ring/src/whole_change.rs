@@ -137,7 +137,7 @@ impl World {
             unit: Unit::Bytes,
             bytes_each: Some(1.0),
             sender_limit: self.sender_limit(),
-            gained: ranges.gained_since(first_ranges, self.unreplicated()),
+            gained: ranges.gained_since(first_ranges),
             fullest_before: largest(&stored_before),
             fullest_after: self.most_stored().unwrap_or(0),
             stored_before,

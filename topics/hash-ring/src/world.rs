@@ -128,7 +128,7 @@ impl Simulation for World {
 
     fn named(settings: &Settings, seed: u64, data: &Data, names: &Names) -> World {
         let mut world = World::with_unassigned_keys(settings, seed, data, names);
-        world.assign_keys();
+        world.assign_keys(&[]);
         world.ranges = Ranges::at_start(&world).map(Rc::new);
         world.confirmed_holders = world.holders.clone();
 

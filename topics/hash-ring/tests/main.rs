@@ -3,10 +3,12 @@
 
 mod cassandra;
 mod cassandra_picture;
+mod causes;
 mod diagnosis;
 mod hands;
 mod imports;
 mod keys;
+mod limits;
 mod naming;
 mod nodetool;
 mod numbers;

@@ -174,7 +174,7 @@ fn slots_go_to_a_replica_or_wait_for_their_master() {
     let mut player = open("placement=redis&do=1s:crash(2);10s:restart(2);20s:lookup(cart:2305)");
     player.seek(player.end());
     let log: Vec<&str> = player.events().iter().map(|event| event.head.as_str()).collect();
-    assert!(log.contains(&"cache-2 holds the key."), "{log:?}");
+    assert!(log.contains(&"cache-2 owns the key, but its value is lost."), "{log:?}");
 }
 
 /// With bounded loads, a lookup finds the server that the key overflowed to.

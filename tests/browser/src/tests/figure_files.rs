@@ -182,7 +182,7 @@ fn a_reopened_figure_has_its_poster_address_and_chart(page: &mut Page) -> Result
         &[json!(published)],
     )?;
     page.press(".figure-editor", "Open it")?;
-    page.wait_text("dialog[open] .editor-chart-results", "Keys that would move")?;
+    page.wait_text("dialog[open] .editor-chart-results", "mod N would move")?;
     equal("the code", figure_editor::code(page)?, published)?;
     page.assert_clean()
 }

@@ -9,7 +9,7 @@ use crate::assignment::{HotKey, MAX_HOT_PERCENT};
 use crate::cassandra::choose_tokens;
 use crate::change::{Cause, Edit};
 use crate::lookup::Lookup;
-use crate::servers::{MAX_SERVERS, NORMAL_WEIGHT, Server, State};
+use crate::servers::{NORMAL_WEIGHT, Server, State};
 use crate::settings::{Action, KeyPlacement, Setting};
 use crate::world::{Pending, World};
 use explainer::words::{no_such, within};
@@ -137,11 +137,9 @@ impl World {
 
     /// Appends servers to the list, without giving them keys. Returns the id of the first.
     fn create_servers(&mut self, count: u32) -> Result<u16, String> {
-        let new_ids = self.servers.len()..self.servers.len() + count as usize;
-        if new_ids.end > MAX_SERVERS {
-            return Err(format!("no server can join: a run has {MAX_SERVERS} servers at most"));
-        }
+        self.check_room_for(count as usize)?;
 
+        let new_ids = self.servers.len()..self.servers.len() + count as usize;
         for id in new_ids.clone() {
             let name = self.unused_server_name();
             let mut server = Server::new(name, NORMAL_WEIGHT, Vec::new(), self.emptiest_rack());
@@ -171,12 +169,14 @@ impl World {
     }
 
     fn restart(&mut self, at: Micros, id: u16) -> Result<(), String> {
-        let server = &mut self.servers[usize::from(id)];
+        let server = &self.servers[usize::from(id)];
         if !matches!(server.state, State::Down | State::Left) {
             let name = server.shown_name();
             return Err(format!("{name} cannot be restarted, because it is not down"));
         }
+        self.check_points(self.live.len() + 1, server.weight)?;
 
+        let server = &mut self.servers[usize::from(id)];
         server.state = State::Up;
         server.has_restarted = true;
         self.failures.retain(|failure| failure.id != id);
@@ -209,6 +209,9 @@ impl World {
                 "the placement “{placement}” has no weights; choose “Ring with virtual nodes” to \
                  set one"
             ));
+        }
+        if percent > self.weight_of(id) {
+            self.check_points(self.live.len(), percent)?;
         }
 
         self.servers[usize::from(id)].weight = percent;

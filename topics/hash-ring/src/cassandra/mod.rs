@@ -5,6 +5,7 @@ pub mod allocator;
 pub mod racks;
 pub mod ranges;
 
+use crate::limits::MOST_ALLOCATED_TOKENS;
 use crate::model::cassandra_tokens_for;
 use crate::points::is_placed_by_hand;
 use crate::servers::{NORMAL_WEIGHT, Server, State};
@@ -25,6 +26,16 @@ pub enum TokenOrigin {
     Random,
     /// Chosen for even shares, by the `allocator`.
     Allocated,
+    /// Random, because the ring had more tokens than the simulator allocates.
+    BeyondLimit,
+    /// Random, because Cassandra's allocator refuses a cluster with these racks.
+    Refused,
+}
+
+impl TokenOrigin {
+    pub fn is_random(self) -> bool {
+        !matches!(self, TokenOrigin::Given | TokenOrigin::Allocated)
+    }
 }
 
 /// Gives a server that joins its tokens. It keeps those that it has, unless another server has
@@ -36,33 +47,40 @@ pub fn choose_tokens(servers: &mut [Server], id: usize, settings: &Settings, see
     let Some(server) = servers.get(id) else {
         return impossible!("a server is listed before it gets tokens");
     };
-    // Only the allocator looks at the other servers.
-    let members = match settings.allocation {
-        Allocation::Random => Vec::new(),
-        Allocation::Allocated => other_members(servers, id),
-    };
-    if !server.tokens.is_empty() && !has_lost_a_token(server, &members) {
+    if !server.tokens.is_empty() && !has_lost_a_token(servers, id) {
         return;
     }
 
     let token_count = (settings.vnodes * server.weight).div_ceil(NORMAL_WEIGHT).max(1);
     let random_tokens = cassandra_tokens_for(&server.name, token_count, seed);
-    let newcomer = Newcomer {
-        rack: server.rack,
-        token_count: random_tokens.len(),
-        random_token: random_tokens[0],
-    };
-    let allocated_tokens = match settings.allocation {
-        Allocation::Random => None,
-        Allocation::Allocated => allocate(&members, &newcomer, settings.replication_factor),
-    };
-
-    let (tokens, origin) = match allocated_tokens {
-        Some(tokens) => (tokens, TokenOrigin::Allocated),
-        None => (random_tokens, TokenOrigin::Random),
+    let (tokens, origin) = match settings.allocation {
+        Allocation::Random => (random_tokens, TokenOrigin::Random),
+        Allocation::Allocated => {
+            let members = other_members(servers, id);
+            allocated_or_random(&members, server.rack, random_tokens, settings.replication_factor)
+        }
     };
     servers[id].tokens = Rc::new(tokens);
     servers[id].token_origin = origin;
+}
+
+/// The tokens of a server that asks the allocator, with the reason if it gets the random ones.
+fn allocated_or_random(
+    members: &[Member],
+    rack: u16,
+    random_tokens: Vec<i64>,
+    replicas: usize,
+) -> (Vec<i64>, TokenOrigin) {
+    let token_count = random_tokens.len();
+    let tokens_on_ring: usize = members.iter().map(|member| member.tokens.len()).sum();
+    if tokens_on_ring + token_count > MOST_ALLOCATED_TOKENS {
+        return (random_tokens, TokenOrigin::BeyondLimit);
+    }
+    let newcomer = Newcomer { rack, token_count, random_token: random_tokens[0] };
+    match allocate(members, &newcomer, replicas) {
+        Some(tokens) => (tokens, TokenOrigin::Allocated),
+        None => (random_tokens, TokenOrigin::Refused),
+    }
 }
 
 /// The servers that are on the ring already, without the one with this id.
@@ -76,11 +94,14 @@ fn other_members(servers: &[Server], id: usize) -> Vec<Member<'_>> {
     members
 }
 
-/// Whether the allocator gave one of a server's tokens to a member while the server was away. The
-/// search is skipped on a ring that is too large for the allocator.
-fn has_lost_a_token(server: &Server, members: &[Member]) -> bool {
-    let is_taken = |token: &i64| members.iter().any(|member| member.tokens.contains(token));
-    server.has_restarted && allocator::has_room(members, 0) && server.tokens.iter().any(is_taken)
+/// Whether the allocator gave one of a server's tokens to another while the server was away.
+fn has_lost_a_token(servers: &[Server], id: usize) -> bool {
+    let tokens = &servers[id].tokens;
+    let has_taken_one = |(other_id, other): (usize, &Server)| {
+        let may_have = other.state == State::Up && other.token_origin == TokenOrigin::Allocated;
+        other_id != id && may_have && other.tokens.iter().any(|token| tokens.contains(token))
+    };
+    servers[id].has_restarted && servers.iter().enumerate().any(has_taken_one)
 }
 
 pub fn rack_name(rack: u16) -> String {
@@ -109,7 +130,9 @@ impl World {
             };
             match origin {
                 TokenOrigin::Given => has_given = true,
-                TokenOrigin::Random => has_random = true,
+                TokenOrigin::Random | TokenOrigin::BeyondLimit | TokenOrigin::Refused => {
+                    has_random = true;
+                }
                 TokenOrigin::Allocated => has_allocated = true,
             }
         }

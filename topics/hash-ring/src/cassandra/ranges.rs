@@ -6,12 +6,11 @@
 
 use crate::amounts::MIB;
 use crate::handover::senders_and_receivers;
+use crate::limits::MOST_MEASURED_TOKENS;
 use crate::servers::NO_SERVER;
 use crate::whole_change::add_gains;
 use crate::world::World;
 
-/// A ring with more ranges is too slow to measure after each change. The run then counts its keys.
-pub const MOST_RANGES: usize = 100_000;
 const MOST_REPLICAS: usize = 5;
 
 /// Server ids, padded with `NO_SERVER`.
@@ -45,6 +44,8 @@ pub struct Ranges {
     volumes: Vec<Volume>,
     /// The data of which no replica is left, counted once.
     pub lost_bytes: u64,
+    /// The size of all data, counted once.
+    pub data_bytes: u64,
 }
 
 /// What has become of the previous change's handover when the next change comes.
@@ -83,22 +84,23 @@ impl Range {
 }
 
 impl Ranges {
-    /// The ranges at the start of a run, if it counts bytes.
+    /// The ranges at the start of a run, if it counts bytes. It then does so to its end.
     pub fn at_start(world: &World) -> Option<Ranges> {
+        let data_bytes = world.settings().data_bytes()?;
+        if world.placement.points().len() > MOST_MEASURED_TOKENS {
+            return None;
+        }
         let nobody = [NO_SERVER; MOST_REPLICAS];
         let whole = Range { end: u64::MAX, holders: nobody, confirmed: nobody, is_lost: false };
-        let unassigned = Ranges { ranges: vec![whole], volumes: Vec::new(), lost_bytes: 0 };
-        unassigned.after_change(world, PreviousHandover::Finished)
+        let unassigned =
+            Ranges { ranges: vec![whole], volumes: Vec::new(), lost_bytes: 0, data_bytes };
+        Some(unassigned.after_change(world, PreviousHandover::Finished))
     }
 
-    /// The ranges under the world's new placement. `None` if the run cannot count bytes any more.
-    pub fn after_change(
-        &self,
-        world: &World,
-        previous_handover: PreviousHandover,
-    ) -> Option<Ranges> {
-        let data_bytes = world.settings().data_bytes()?;
-        let mut ranges = self.cut_at_tokens(world)?;
+    /// The ranges under the world's new placement.
+    pub fn after_change(&self, world: &World, previous_handover: PreviousHandover) -> Ranges {
+        let data_bytes = self.data_bytes;
+        let mut ranges = self.cut_at_tokens(world);
         let mut volumes = vec![Volume::default(); world.servers.len()];
         let mut lost_bytes = 0;
 
@@ -127,31 +129,28 @@ impl Ranges {
                 }
             }
         }
-        Some(Ranges { ranges, volumes, lost_bytes })
+        Ranges { ranges, volumes, lost_bytes, data_bytes }
     }
 
-    /// Splits the ranges at the tokens of the world's placement. `None` if they become too many.
-    fn cut_at_tokens(&self, world: &World) -> Option<Vec<Range>> {
+    /// Splits the ranges at the tokens of the world's placement.
+    fn cut_at_tokens(&self, world: &World) -> Vec<Range> {
         let mut tokens = world.placement.points().iter().map(|point| point.position).peekable();
         let mut ranges = Vec::new();
         for range in &self.ranges {
             while let Some(token) = tokens.next_if(|token| *token <= range.end) {
-                if ranges.len() >= MOST_RANGES {
-                    return None;
-                }
                 if token < range.end {
                     ranges.push(Range { end: token, ..*range });
                 }
             }
             ranges.push(*range);
         }
-        Some(ranges)
+        ranges
     }
 
     /// The bytes that each server has now and did not have in `earlier`, by its id.
-    pub fn gained_since(&self, earlier: &Ranges, data_bytes: u64) -> Vec<u64> {
+    pub fn gained_since(&self, earlier: &Ranges) -> Vec<u64> {
         let mut gained = vec![0; self.volumes.len()];
-        for (range, bytes) in self.ranges.iter().zip(sizes_of(&self.ranges, data_bytes)) {
+        for (range, bytes) in self.ranges.iter().zip(sizes_of(&self.ranges, self.data_bytes)) {
             // Ranges are only ever cut, so each lies within an earlier one.
             let index = earlier.ranges.partition_point(|old| old.end < range.end);
             if !range.is_lost {

@@ -3,7 +3,7 @@
 //!
 //! Lists of keys are indexed by *rank*: the order of the keys' positions on the ring.
 
-use crate::change::Cause;
+use crate::change::{Cause, Change};
 use crate::servers::{NO_SERVER, Server};
 use crate::world::World;
 use explainer::Check;
@@ -55,15 +55,15 @@ impl World {
         invariants.map(|invariant| self.violations.check(invariant)).collect()
     }
 
-    /// Checks all invariants. `change` has the cause of the change and each key's previous owner.
-    /// It is `None` at the start of the run.
-    pub(crate) fn update_checks(&mut self, at: Micros, change: Option<(Cause, &[u16])>) {
+    /// Checks all invariants. `change` has the change that has just happened, and each key's
+    /// previous owner. It is `None` at the start of the run.
+    pub(crate) fn update_checks(&mut self, at: Micros, change: Option<(&Change, &[u16])>) {
         self.record(Invariant::OneOwner, at, self.find_keys_without_owner());
-        if let Some((cause, old_owners)) = change {
-            self.check_moves(at, cause, old_owners);
+        if let Some((change, old_owners)) = change {
+            self.check_moves(change, old_owners);
         }
         self.record(Invariant::Distinct, at, self.find_replicas_on_one_server());
-        self.record(Invariant::Kept, at, self.find_lost_keys());
+        self.record(Invariant::Kept, at, change.and_then(|(change, _)| self.find_loss(change)));
         self.record(Invariant::Bounded, at, self.find_server_above_bound());
         self.record(Invariant::Capacity, at, self.find_server_above_capacity());
     }
@@ -75,13 +75,15 @@ impl World {
         }
     }
 
-    fn check_moves(&mut self, at: Micros, cause: Cause, old_owners: &[u16]) {
-        match cause {
-            Cause::Join(id) => {
-                self.record(Invariant::JoinOnly, at, self.find_moves_not_to(id, old_owners));
+    fn check_moves(&mut self, change: &Change, old_owners: &[u16]) {
+        match change.cause {
+            Cause::Join(_) => {
+                let reason = self.find_moves_not_to(change, old_owners);
+                self.record(Invariant::JoinOnly, change.at, reason);
             }
             Cause::Leave(_) | Cause::Crash(_) | Cause::Overload(_) => {
-                self.record(Invariant::LeaveOnly, at, self.find_moves_not_from(cause, old_owners));
+                let reason = self.find_moves_not_from(change, old_owners);
+                self.record(Invariant::LeaveOnly, change.at, reason);
             }
             Cause::Weight(_) | Cause::Move(_) | Cause::HotKey => {}
         }
@@ -96,22 +98,23 @@ impl World {
         })
     }
 
-    /// Finds keys that did not move to `newcomer`, nor to a server that has joined with it.
-    fn find_moves_not_to(&self, newcomer: u16, old_owners: &[u16]) -> Option<String> {
-        let goes_to_newcomer =
-            |_from, to| self.change.as_ref().is_some_and(|change| change.is_about(to));
+    /// Finds keys that did not move to a server that has joined.
+    fn find_moves_not_to(&self, change: &Change, old_owners: &[u16]) -> Option<String> {
+        let goes_to_newcomer = |_from, to| change.is_about(to);
         let (keys, example) = self.needless_moves(old_owners, &goes_to_newcomer)?;
-        let name = self.server_name(newcomer);
-        Some(format!("when {name} joined, {keys} moved between other servers, such as {example}"))
+        let servers = self.changed_servers_text(change);
+        Some(format!(
+            "when {servers} joined, {keys} moved between other servers, such as {example}"
+        ))
     }
 
-    /// Finds keys that did not move off the server of `cause`, nor off another failed server.
-    fn find_moves_not_from(&self, cause: Cause, old_owners: &[u16]) -> Option<String> {
-        let has_lost_owner = |from, _to| from == cause.server() || self.is_down(from);
+    /// Finds keys that did not move off a server that has left or failed.
+    fn find_moves_not_from(&self, change: &Change, old_owners: &[u16]) -> Option<String> {
+        let has_lost_owner = |from, _to| from == change.cause.server() || self.is_down(from);
         let (keys, example) = self.needless_moves(old_owners, &has_lost_owner)?;
-        let name = self.server_name(cause.server());
-        let verb = if cause.is_crash() { "failed" } else { "left" };
-        Some(format!("when {name} {verb}, {keys} of other servers moved, such as {example}"))
+        let servers = self.changed_servers_text(change);
+        let verb = if change.cause.is_crash() { "failed" } else { "left" };
+        Some(format!("when {servers} {verb}, {keys} of other servers moved, such as {example}"))
     }
 
     /// Describes the keys that have changed their owner although `is_needed(from, to)` is false:
@@ -138,18 +141,14 @@ impl World {
         Some(format!("one server has two replicas of {}", self.key_name_by_rank(rank)))
     }
 
-    fn find_lost_keys(&self) -> Option<String> {
-        if self.lost.is_empty() {
+    /// Only the first loss is recorded, so all that is lost by then is lost in `change`.
+    fn find_loss(&self, change: &Change) -> Option<String> {
+        if self.lost_amount() == 0 {
             return None;
         }
-        let lost = number(self.lost.len());
-        Some(match &self.change {
-            Some(change) if change.cause.is_crash() && self.replication_factor() == 1 => {
-                let name = self.server_name(change.cause.server());
-                format!("{name} had the only replica of {lost} keys")
-            }
-            _ => format!("every replica of {lost} keys is gone"),
-        })
+        let servers = self.changed_servers_text(change);
+        let lost = self.unreplicated_unit().text(self.lost_amount());
+        Some(format!("when {servers} failed, no replica of {lost} was left"))
     }
 
     fn find_server_above_bound(&self) -> Option<String> {

@@ -13,7 +13,7 @@ pub use checks::Invariant;
 
 use crate::amounts::{GB, Unit, rate_text, ratio_text, time_text};
 use crate::change::{Cause, Change};
-use crate::lookup::Search;
+use crate::lookup::{Search, distinct_points};
 use crate::servers::{NO_SERVER, State};
 use crate::settings::{KeyPlacement, Names};
 use crate::world::World;
@@ -56,9 +56,8 @@ impl Readouts for World {
         if let Some(lookup) = &self.lookup
             && let Search::Binary(probes) = &lookup.search
         {
-            let points = number(self.placement.points().len());
-            let label = format!("of {points} points compared by the search");
-            readouts.push(Readout::count("probes", probes.len(), &label));
+            let label = format!("of {} points looked at by the search", number(lookup.ring_points));
+            readouts.push(Readout::count("probes", distinct_points(probes), &label));
         }
         if let Some(capacity) = self.setup.capacity {
             let label = format!("servers up; each can take {} requests/s", number(capacity));
@@ -267,7 +266,11 @@ impl World {
         let when = self.handover_suffix();
         [
             Readout::count("moved-keys", moved, &format!("{noun} {verb} by the last change")),
-            Readout::count("mod-n-keys", moved_by_mod_n, "keys would move under hash mod N"),
+            Readout::count(
+                "mod-n-keys",
+                moved_by_mod_n,
+                &format!("{noun} would move under hash mod N"),
+            ),
             Readout::count("most", on_fullest, &format!("{noun} on the fullest server{when}")),
             Readout::count("newest", on_newest, &format!("{noun} on the newest server{when}")),
             Readout::count("running", self.live.len(), "servers are running"),
@@ -323,7 +326,7 @@ impl World {
 
     /// How many servers get requests for the hot key: its owner, and with bounded loads those that
     /// take what the owner has no room for.
-    fn servers_of_hot_key(&self) -> usize {
+    pub(crate) fn servers_of_hot_key(&self) -> usize {
         let Some(rank) = self.hot_key.and_then(|hot_key| self.rank_of(hot_key.id)) else {
             return 0;
         };

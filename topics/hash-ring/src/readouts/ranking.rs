@@ -6,22 +6,28 @@ use crate::world::World;
 use explainer::summary::ranked;
 use explainer::{KeyResult, Ranked, Readout};
 
-/// The labels of the results, by the keys of their readouts.
-const RANKING: &[Ranked] = &[
-    Ranked::lower_is_better("handed-over", "keys moved in all"),
-    Ranked::lower_is_better("all-data", "data streamed in all"),
-    Ranked::lower_is_better("all-hours", "least time for all"),
-    Ranked::neutral("streamed", "last handover’s data"),
-    Ranked::neutral("hours", "least streaming time"),
-    Ranked::lower_is_better("lost", "keys lost"),
-    Ranked::lower_is_better("lost-data", "data lost"),
-    Ranked::lower_is_better("peak", "highest load ÷ mean"),
-    Ranked::higher_is_better("tolerated", "crashes tolerated"),
-    Ranked::lower_is_better("most", "keys on fullest server"),
-    Ranked::lower_is_better("fullest", "data on fullest server"),
-    Ranked::neutral("up", "servers up at the end"),
-    Ranked::neutral("points", "points on the ring"),
-];
+/// The labels of the results, by the keys of their readouts. `unit` is what is counted key by key.
+fn ranking(unit: Unit) -> [Ranked; 13] {
+    let (moved, on_fullest) = match unit {
+        Unit::Keys => ("keys moved in all", "keys on fullest server"),
+        Unit::Replicas | Unit::Bytes => ("replicas moved in all", "replicas on fullest"),
+    };
+    [
+        Ranked::lower_is_better("handed-over", moved),
+        Ranked::lower_is_better("all-data", "data streamed in all"),
+        Ranked::lower_is_better("all-hours", "least time for all"),
+        Ranked::neutral("streamed", "last handover’s data"),
+        Ranked::neutral("hours", "least streaming time"),
+        Ranked::lower_is_better("lost", "keys lost"),
+        Ranked::lower_is_better("lost-data", "data lost"),
+        Ranked::lower_is_better("peak", "highest load ÷ mean"),
+        Ranked::higher_is_better("tolerated", "crashes tolerated"),
+        Ranked::lower_is_better("most", on_fullest),
+        Ranked::lower_is_better("fullest", "data on fullest server"),
+        Ranked::neutral("up", "servers up at the end"),
+        Ranked::neutral("points", "points on the ring"),
+    ]
+}
 
 impl World {
     pub(super) fn ranked_results(&self) -> Vec<KeyResult> {
@@ -60,6 +66,6 @@ impl World {
         if self.settings().uses_ring() {
             results.push(count("points", self.placement.points().len()));
         }
-        ranked(RANKING, &results)
+        ranked(&ranking(self.key_unit()), &results)
     }
 }

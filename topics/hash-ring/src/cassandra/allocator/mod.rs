@@ -18,9 +18,6 @@ mod unreplicated;
 
 use sim::order;
 
-/// The allocator's work grows with the square of the number of tokens. On a larger ring, nodes get
-/// random tokens.
-pub const MOST_ALLOCATED_TOKENS: usize = 3_200;
 /// The number of possible tokens, 2^64.
 const WHOLE_RING: f64 = 18_446_744_073_709_551_616.0;
 
@@ -47,18 +44,9 @@ struct Token {
     group: usize,
 }
 
-/// Whether the ring stays within `MOST_ALLOCATED_TOKENS` with this many more tokens.
-pub fn has_room(members: &[Member], new_tokens: usize) -> bool {
-    let tokens: usize = members.iter().map(|member| member.tokens.len()).sum();
-    tokens + new_tokens <= MOST_ALLOCATED_TOKENS
-}
-
-/// The newcomer's tokens. Returns `None` if the ring is too large, or if Cassandra refuses: with
-/// several racks, but fewer than replicas.
+/// The newcomer's tokens. Returns `None` if Cassandra refuses: with several racks, but fewer than
+/// replicas.
 pub fn allocate(members: &[Member], newcomer: &Newcomer, replicas: usize) -> Option<Vec<i64>> {
-    if !has_room(members, newcomer.token_count) {
-        return None;
-    }
     let rack_count = rack_count_seen_by(newcomer, members);
 
     // Three ways to put the members into groups, for `ring_of`.

@@ -40,7 +40,14 @@ impl Picture<'_> {
             _ => world.whole_change_title(),
         };
         sketch.label(Text::note(&words).bold(), Place::left_in(title));
-        draw_outcomes(sketch, outcomes, [self.net(whole), traffic(whole), self.time(whole)]);
+        if world.totals.changes == 0 {
+            let text = "No server has joined or left yet. A setting applies from the start of \
+                        the run, so the data that changing it would move is not counted.";
+            let short = "No change yet. A new setting starts a new run.";
+            sketch.label(Text::soft(text).or(short).wrapping(), Place::left_in(outcomes));
+        } else {
+            draw_outcomes(sketch, outcomes, [self.net(whole), traffic(whole), self.time(whole)]);
+        }
         sketch.label(self.footer(whole), Place::left_in(footer));
 
         let (before_heading, before_bars) = before.split_top(LINE_HEIGHT * sketch.em);

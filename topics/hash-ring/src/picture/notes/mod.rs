@@ -240,6 +240,9 @@ impl Picture<'_> {
             Cause::Join(_) => "joins",
             Cause::Leave(_) => "leaves",
             Cause::Crash(_) => "crashes",
+            Cause::Overload(_) if change.further_servers() > 0 => {
+                return format!("{} servers overload", change.further_servers() + 1);
+            }
             Cause::Overload(_) => "overloads",
             Cause::HotKey => "",
             Cause::Move(_) => "shifts",
