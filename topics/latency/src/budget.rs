@@ -54,6 +54,7 @@ impl Budget {
 
         let is_certainly_missed = status == BudgetStatus::Missed
             && !setup.path.adds_percentiles
+            && setup.path.unused_line.is_none()
             && setup.open_question().is_none();
         if setup.path.judged_budget().is_none() && !is_certainly_missed {
             return None;

@@ -219,5 +219,8 @@ fn comment_on_request(world: &World) -> String {
         let ratio = ratio_in_words(median_ns / previous_ns);
         return format!("This is {ratio} {name} ({}).", time(previous_ns));
     }
+    if setup.path.unused_line.is_some() || setup.path.faults().next().is_some() {
+        return "This leaves out a number of the request.".into();
+    }
     "Every request takes the same time.".into()
 }

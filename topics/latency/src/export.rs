@@ -111,7 +111,9 @@ fn request_rows(world: &World) -> Vec<Vec<String>> {
             ([outcome.median; 2], total.value.clone())
         };
         rows.push(row([WHOLE, MEDIAN, OWN], Some(median_ns), &total.value, &total.left_out));
-        rows.push(row([WHOLE, P99, OWN], Some(p99_ns), &p99, &total.left_out));
+        if world.setup.path.has_p99() {
+            rows.push(row([WHOLE, P99, OWN], Some(p99_ns), &p99, &total.left_out));
+        }
     }
     rows
 }

@@ -138,6 +138,11 @@ impl Explainer for World {
                        mean, and an incomplete request is not judged",
                 touches: &["path"],
             },
+            Correction {
+                what: "a step that only looks like a total or a budget is asked about, a number \
+                       that is not used holds back the verdict, and CSV and “in parallel” are read",
+                touches: &["path"],
+            },
         ],
     };
     const RELATED: &'static [Related] = &[

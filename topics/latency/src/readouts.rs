@@ -261,10 +261,21 @@ impl World {
             p99_label = median_label.clone();
         } else if let Some(without) = unread_lines(self) {
             median_label = format!("{median_label}, {without}");
+            p99_label = format!("99th percentile, {without}");
+        }
+
+        let mut p99_readout = self.time_readout("p99", outcome.p99, p99(self), p99_label);
+        if let Some(line) = self.setup.path.unused_line {
+            let reason = format!("a number in line {} is not used", line + 1);
+            if self.setup.path.has_p99() {
+                p99_readout.label = format!("99th percentile of the steps; {reason}");
+            } else {
+                p99_readout = Readout::word("p99", None, &format!("no 99th percentile: {reason}"));
+            }
         }
         vec![
             self.time_readout("median", outcome.median, median(self), median_label),
-            self.time_readout("p99", outcome.p99, p99(self), p99_label),
+            p99_readout,
             self.time_readout("mean", outcome.mean, time(outcome.mean), String::new()),
             self.time_readout("rounded-p99", shown_times(&self.setup)[1], p99(self), String::new()),
         ]

@@ -139,6 +139,9 @@ pub fn verdict(world: &World) -> String {
         _ if world.setup.path.adds_percentiles => {
             format!("The percentiles add up to {}", median(world))
         }
+        _ if !world.setup.path.has_p99() => {
+            format!("The steps add up to {}", median(world))
+        }
         0 | 1 => format!("Always {}", median(world)),
         _ => format!("Median {}; p99 {}", median(world), p99(world)),
     };

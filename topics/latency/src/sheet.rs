@@ -104,7 +104,7 @@ fn total_with(world: &World, line_index: usize, replacement: &str) -> Option<Str
     let mut lines: Vec<_> = world.setup.text.lines().collect();
     lines[line_index] = replacement;
     let path = Rc::new(world.read_path(&lines.join("\n")));
-    if path.faults().next().is_some() {
+    if path.faults().next().is_some() || path.body.is_empty() {
         return None;
     }
     Some(match path.at(0.5) {
@@ -159,7 +159,9 @@ fn total(world: &World) -> Total {
 /// budget.
 fn budget(world: &World, ns: f64) -> Note {
     let Some(budget) = Budget::of(&world.setup) else {
-        return Note { result: exact_time(ns), ..Note::default() };
+        let reason = |line| format!("not judged: see line {}", line + 1);
+        let range = world.setup.path.unused_line.map(reason).unwrap_or_default();
+        return Note { result: exact_time(ns), range, ..Note::default() };
     };
     let result = match budget.status {
         BudgetStatus::TooClose => "too close to call".to_string(),

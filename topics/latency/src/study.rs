@@ -14,10 +14,11 @@ use sim::digest;
 const MOST_WAITS: f64 = 20e6;
 const WAITS_PER_SLICE: f64 = 50_000.0;
 const MOST_REQUESTS: u32 = 200_000;
-/// The bins of the chart are logarithmic, from 100 ns to 1,000 s.
+/// The bins of the chart are logarithmic, and span every time that a request can take: from
+/// 0.1 ns to 10¹² s.
 const BINS_PER_DECADE: usize = 40;
-const MIN_TIME_NS: f64 = 100.0;
-const BINS: usize = 10 * BINS_PER_DECADE + 2;
+const MIN_TIME_NS: f64 = 0.1;
+const BINS: usize = 22 * BINS_PER_DECADE + 2;
 
 pub struct LatencyDistribution {
     world: World,

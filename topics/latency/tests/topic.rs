@@ -8,6 +8,7 @@ mod calls;
 mod consistency;
 mod pictures;
 mod shapes;
+mod thresholds;
 mod unused;
 mod worksheet;
 

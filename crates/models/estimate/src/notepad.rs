@@ -36,7 +36,7 @@ pub enum Layout {
 /// The layout of each line.
 pub fn layout(lines: &[&str]) -> Vec<Layout> {
     let mut layouts = Vec::new();
-    // The header of the current table, which ends at the first line without its cell separator.
+    // The header of the current table, which ends at the first line that is no row of it.
     let mut header: Option<usize> = None;
     let mut first_with_sign = 0;
     for (index, line) in lines.iter().enumerate() {
@@ -45,8 +45,7 @@ pub fn layout(lines: &[&str]) -> Vec<Layout> {
             first_with_sign = index;
         }
         let text = line.trim_start_matches('\u{feff}').trim();
-        header =
-            header.filter(|header| text.contains(cell_separator(lines[*header])) || is_rule(text));
+        header = header.filter(|header| is_row_under(lines[*header], text) || is_rule(text));
         layouts.push(if text.is_empty() {
             Layout::Blank
         } else if text.starts_with('#') && !is_numbering_column(text) {
@@ -74,6 +73,16 @@ pub fn layout(lines: &[&str]) -> Vec<Layout> {
     layouts
 }
 
+/// Whether a line has the cell separator of a table's header. A comma also occurs in numbers and in
+/// prose, so a row of a CSV file must have as many cells as its header.
+fn is_row_under(header: &str, line: &str) -> bool {
+    let separator = cell_separator(header);
+    if !CSV_SEPARATORS.contains(&separator) {
+        return line.contains(separator);
+    }
+    cell_separator(line) == separator && cells(line).len() == cells(header).len()
+}
+
 /// Whether the `#` with which a line begins may be the title of a column, and no remark.
 fn is_numbering_column(text: &str) -> bool {
     matches!(cells(text)[..], ["#", _, _, ..])
@@ -88,19 +97,24 @@ fn is_header(line: &str, below: &[&str]) -> bool {
         return true;
     }
     let separator = cell_separator(line);
-    if !line.trim().contains(separator) || line.contains(['=', ':']) {
+    let is_csv = CSV_SEPARATORS.contains(&separator);
+    let is_prose = is_csv && (line.contains(", ") || line.contains("; "));
+    if !line.trim().contains(separator) || line.contains(['=', ':']) || is_prose {
         return false;
     }
     let Some(row) = below.iter().take(2).find(|row| !is_rule(row)) else { return false };
     let is_amount = |word: &str| is_figure(word) && !word.ends_with(['%', 'h']);
-    if cell_separator(row) != separator || line.split([' ', '\t', '|', '(']).any(is_amount) {
+    if cell_separator(row) != separator
+        || line.split([' ', '\t', '|', '(', ',', ';']).any(is_amount)
+    {
         return false;
     }
 
     let titles = cells(line);
     let row = cells(row);
-    let is_grid =
-        titles.len() == row.len() && titles.iter().filter(|title| !title.is_empty()).count() > 2;
+    let is_grid = !is_csv
+        && titles.len() == row.len()
+        && titles.iter().filter(|title| !title.is_empty()).count() > 2;
     let explains = |title: &str| {
         column_unit(title).is_some() || is_count_column(title) || says(title, MEASURES)
     };
@@ -209,11 +223,18 @@ pub fn without_bullet(text: &str) -> &str {
 /// Between the cells of a table that is only aligned by spaces.
 pub const GAP: &str = "  ";
 
-/// A bar in Markdown or a drawn table, a tab in what is copied from a spreadsheet, or else `GAP`.
-/// Signs before the first word do not count: they may draw a tree, or indent the row.
+/// A file with semicolons may have decimal commas, so the semicolon comes first.
+const CSV_SEPARATORS: [&str; 2] = [";", ","];
+
+/// A bar in Markdown or a drawn table, a tab in what is copied from a spreadsheet, the separator of
+/// a CSV file, or else `GAP`. Signs before the first word do not count: they may draw a tree, or
+/// indent the row.
 pub fn cell_separator(row: &str) -> &'static str {
     let from_first_word = &row[row.find(char::is_alphanumeric).unwrap_or(0)..];
-    ["|", "│", "\t"].into_iter().find(|sign| from_first_word.contains(sign)).unwrap_or(GAP)
+    let has = |sign: &&str| from_first_word.contains(sign);
+    let is_aligned = from_first_word.trim_end().contains(GAP);
+    let in_csv = if is_aligned { None } else { CSV_SEPARATORS.into_iter().find(has) };
+    ["|", "│", "\t"].into_iter().find(has).or(in_csv).unwrap_or(GAP)
 }
 
 pub fn cells(row: &str) -> Vec<&str> {
@@ -222,7 +243,7 @@ pub fn cells(row: &str) -> Vec<&str> {
 
 pub(crate) fn cells_between<'a>(row: &'a str, separator: &str) -> Vec<&'a str> {
     let inner = row.trim().strip_prefix(separator).unwrap_or(row);
-    let cells = inner.split(separator).map(|cell| cell.trim().trim_matches([' ', '*', '`']));
+    let cells = inner.split(separator).map(|cell| cell.trim().trim_matches([' ', '*', '`', '"']));
     cells.filter(|cell| separator != GAP || !cell.is_empty()).collect()
 }
 

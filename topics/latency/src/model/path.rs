@@ -33,6 +33,7 @@ pub const MOST_LINES: usize = 2_000;
 /// The maximum number of delays to sample for one request, counting repetitions and parallel
 /// copies.
 pub const MOST_WAITS: f64 = 2_000.0;
+pub const TOO_MANY_WAITS: &str = "this calculator simulates at most 2,000 waits for one request";
 /// A step may have at most this many repetitions or copies.
 pub const MOST_TIMES: u32 = 100_000;
 
@@ -231,6 +232,9 @@ pub struct Path {
     pub budget: Option<(f64, usize)>,
     /// Whether a step's time is a high percentile, so that the total is neither a median nor a p99.
     pub adds_percentiles: bool,
+    /// The first line with a number that is not used, but could change p99 or the verdict on the
+    /// budget.
+    pub unused_line: Option<usize>,
 }
 
 impl Path {
@@ -282,11 +286,18 @@ impl Path {
         self.body.iter().any(Node::varies)
     }
 
+    /// Whether the steps give a 99th percentile. Fixed times do not, if an unused number may say
+    /// that requests vary.
+    pub fn has_p99(&self) -> bool {
+        self.varies() || self.unused_line.is_none()
+    }
+
     /// The budget in ns, if the request can be judged by it. A part of a request cannot, and
-    /// neither can a sum of percentiles.
+    /// neither can a sum of percentiles or a request with an unused number.
     pub fn judged_budget(&self) -> Option<f64> {
         let (ns, _) = self.budget?;
-        (self.faults().next().is_none() && !self.adds_percentiles).then_some(ns)
+        let is_complete = self.faults().next().is_none() && self.unused_line.is_none();
+        (is_complete && !self.adds_percentiles).then_some(ns)
     }
 
     /// The errors, each with the index of its line.

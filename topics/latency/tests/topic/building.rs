@@ -88,7 +88,7 @@ fn a_change_beyond_a_limit_is_refused_with_its_cause() {
         ("query", "add(0)", "no operation 0"),
         ("100,000 × query", "more(1)", "100,000 times at most"),
         ("2,000 × query", "parallel(1)", "at most 1,000"),
-        ("2,000 × 1..2 ms", "more(1)", "2,000 waits at most"),
+        ("2,000 × 1..2 ms", "more(1)", "at most 2,000 waits"),
         (&"#\n".repeat(2_000), "add(9)", "2,000 lines at most"),
     ] {
         let why = after(text, act).unwrap_err();

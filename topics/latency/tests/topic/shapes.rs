@@ -28,7 +28,9 @@ fn answered(page: &Page, answer: &str) -> Option<Page> {
     let choice = asked.choices.iter().find(|choice| choice.label.starts_with(answer))?;
     let answered = typed(&with_line(&page.text, index, &choice.line)).annotated_text();
 
-    let is_announced = choice.label.ends_with(&answered.total.as_ref()?.value);
+    // Only the answer to the last question can announce the total.
+    let total = &answered.total.as_ref()?.value;
+    let is_announced = total == "?" || choice.label.ends_with(total);
     (page.total.as_ref()?.value == "?" && is_announced).then_some(answered)
 }
 
@@ -36,7 +38,7 @@ fn answered(page: &Page, answer: &str) -> Option<Page> {
 fn check(text: &str, expected: &str) -> Result<(), String> {
     let clause = |word: &str| expected.split("; ").find_map(|clause| clause.strip_prefix(word));
     let mut page = typed(text).annotated_text();
-    if let Some(answer) = clause("after ") {
+    for answer in clause("after ").into_iter().flat_map(|answers| answers.split(", ")) {
         page = answered(&page, answer).ok_or(format!("no such question: {}", described(&page)))?;
     }
 
@@ -94,9 +96,76 @@ fn an_average_is_the_mean() {
 }
 
 #[test]
-fn a_title_sets_the_budget() {
-    let page = typed("Checkout (200ms budget)\nauth 20ms\ndb 70ms").annotated_text();
-    assert_eq!(page.notes[0].result, "110 ms to spare");
+fn reported_pastes_have_their_right_totals() {
+    let samples = testkit::pastes::samples(&latency::REGISTRATION, "latency");
+    for (name, expected) in [
+        ("step-equals-the-sum", "200 ms; after step"),
+        ("budget-in-a-name", "51 ms; after step"),
+        ("budget-after-a-title", "120 ms; after budget; roles budget step step"),
+        ("budget-and-steps-in-a-sentence", "65 ms; after budget; roles budget step"),
+        ("percentile-of-a-total", "60 ms; warns"),
+        ("in-parallel-without-brackets", "78 ms"),
+        ("unit-in-csv-header", "1.249 s"),
+    ] {
+        let (_, bytes) = samples.iter().find(|(sample, _)| sample == name).unwrap();
+        assert_eq!(check(str::from_utf8(bytes).unwrap().trim_end(), expected), Ok(()), "{name}");
+    }
+}
+
+#[test]
+fn a_budget_in_a_title_is_judged_after_the_answer() {
+    for title in ["Checkout (200ms budget)", "Checkout: 200 ms budget", "A 200ms target: dns 0ms"] {
+        let page = typed(&format!("{title}\nauth 20ms\ndb 70ms")).annotated_text();
+        assert_eq!(answered(&page, "budget").unwrap().notes[0].result, "110 ms to spare");
+    }
+}
+
+#[test]
+fn the_value_of_a_step_never_takes_it_out_of_the_total() {
+    for sheet in [
+        "dns 12ms\ntls 31ms\ndb 27ms\npayment Nms",
+        "payment Nms\ndns 12ms\ntls 31ms\ndb 27ms",
+        "dns 12ms\ntls 31ms\ndb 27ms\n**payment Nms**",
+        "budget 140ms\ndb 70ms\nslack Nms",
+        "auth per request Nms\ndb: 1 x 70ms",
+    ] {
+        for ms in 68..=72 {
+            let text = sheet.replace('N', &ms.to_string());
+            let total = typed(&text).annotated_text().total.unwrap().value;
+            assert!(total == "?" || total == format!("{} ms", 70 + ms), "{text}: {total}");
+        }
+    }
+}
+
+#[test]
+fn an_unused_number_holds_back_the_verdict() {
+    for steps in [
+        "Total: 60ms (P95: 140ms)\nqueue 10ms\nwrite 50ms",
+        "queue 10ms\nwrite 50ms\nTotal: 60ms (P95: 140ms)",
+        "queue 10ms\nwrite 50ms\nTotal: 300ms",
+        "queue 100ms\nwrite 50ms\nTotal: 90ms",
+        "queue 10ms\nwrite 50ms\nTotal: 60ms (warm) vs 300ms (cold)",
+        "handler 70ms\n  db 50ms p99 400ms",
+        "hit ratio = 90%\ndb 50ms",
+        "proxy: 3 ms (usually: 1-400)",
+        "| Step | Time | Max |\n|---|---|---|\n| db | 20ms | 900ms |",
+    ] {
+        let session = typed(&format!("{steps}\n\nbudget 100ms"));
+        let budget = session.annotated_text().notes.pop().unwrap();
+        assert!(budget.range.starts_with("not judged"), "{steps}: {budget:?}");
+        assert!(session.checks().iter().all(|check| check.key != "budget"), "{steps}");
+        let readouts = session.readouts();
+        let p99 = readouts.iter().find(|readout| readout.key == "p99").unwrap();
+        assert_eq!(p99.value, None, "{steps}");
+    }
+}
+
+#[test]
+fn a_rough_total_holds_back_only_a_verdict_that_it_could_change() {
+    for (budget, is_judged) in [(110, false), (120, true)] {
+        let session = typed(&format!("budget {budget}ms\ndb 95-100ms\nTotal: 115ms"));
+        assert_eq!(session.checks().iter().any(|check| check.key == "budget"), is_judged);
+    }
 }
 
 #[test]

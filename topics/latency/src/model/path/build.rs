@@ -1,6 +1,6 @@
 //! Builds a request's tree of steps from its lines, once each has its role.
 
-use super::{Fault, Kind, Line, MOST_LINES, MOST_WAITS, Node, Path};
+use super::{Fault, Kind, Line, MOST_LINES, MOST_WAITS, Node, Path, TOO_MANY_WAITS};
 use crate::model::read::{self, Concurrency};
 use crate::model::reading::Reading;
 use crate::model::script::{Entry, Role};
@@ -91,6 +91,10 @@ impl Path {
             path.close(&mut open_blocks, head);
         }
         path.limit();
+
+        let budget_ns = path.budget.map_or(f64::MAX, |(ns, _)| ns);
+        path.unused_line =
+            entries.iter().position(|entry| entry.unused_ns.is_some_and(|ns| ns > budget_ns));
         (path, readings)
     }
 
@@ -157,7 +161,7 @@ impl Path {
                 total += waits;
                 kept.push(node);
             } else if let Some(line) = node.first_line().and_then(|line| self.lines.get_mut(line)) {
-                let why = "one request has 2,000 waits at most: this step is left out".to_string();
+                let why = format!("{TOO_MANY_WAITS}: this step is left out");
                 line.kind = Kind::Faulty(Fault { from: 0, to: usize::MAX, why });
             }
         }

@@ -4,7 +4,7 @@
 use super::problem::{Problem, Span};
 use crate::model::attempts::Attempts;
 use crate::model::numbers::NumberSet;
-use crate::model::path::{Distribution, MOST_TIMES, MOST_WAITS};
+use crate::model::path::{Distribution, MOST_TIMES, MOST_WAITS, TOO_MANY_WAITS};
 use crate::model::percentiles::Percentiles;
 use crate::model::reading::{Repetition, Transfer};
 use crate::model::show::{SECOND, exact_time, time};
@@ -221,7 +221,7 @@ impl Value {
             ));
         }
         if f64::from(self.runs) * self.delays.len() as f64 > MOST_WAITS {
-            return Err(Problem::new(span, "one request has 2,000 waits at most"));
+            return Err(Problem::new(span, TOO_MANY_WAITS));
         }
         if factor <= 0.0 {
             return Err(Problem::new(span, "a time that varies has to stay above 0"));

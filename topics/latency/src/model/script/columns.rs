@@ -160,8 +160,7 @@ pub struct Table<'a> {
 impl<'a> Table<'a> {
     /// `chosen` is the index of the column of times, if the user has chosen one.
     pub fn new(header: &'a str, rows: &[&str], chosen: Option<usize>) -> Table<'a> {
-        const EXAMINED_ROWS: usize = 20;
-        let rows: Vec<_> = rows.iter().take(EXAMINED_ROWS).map(|row| cells_of(row)).collect();
+        let rows: Vec<_> = rows.iter().map(|row| cells_of(row)).collect();
         let titles = cells(header);
         let mut columns: Vec<Column> = Vec::new();
         for (index, &title) in titles.iter().enumerate() {
@@ -278,6 +277,12 @@ impl<'a> Table<'a> {
                 && self.end_of_range() != Some(*index)
         };
         self.columns.iter().enumerate().filter(is_unused).map(|(_, column)| column.title).collect()
+    }
+
+    /// Whether a column of worst cases is left out, and no percentile takes its place.
+    pub fn leaves_out_worst_case(&self) -> bool {
+        let Some(worst) = self.find(Kind::Time(Rank::Most)) else { return false };
+        self.unused_titles().contains(&self.title(worst)) && self.find(Kind::Percentile).is_none()
     }
 
     /// If the times are for the best case, the column of the worst.

@@ -1,8 +1,8 @@
 //! Warnings (*doubts*) about lines that are valid, but may not mean what the user wants: steps that
 //! are added although their words suggest otherwise, and numbers that nothing uses.
 
-use super::{Entry, Role, Script, labels};
-use crate::model::read::{self, Step, vocabulary::ROUND_TRIP};
+use super::{Entry, Role, Script, UNBOUNDED, labels};
+use crate::model::read::{self, Step, Value, vocabulary::ROUND_TRIP};
 use estimate::notepad::{says, says_only};
 
 impl Entry {
@@ -35,8 +35,24 @@ impl Script {
             let for_cache =
                 if is_share { " For a cache, write “cache 1 ms, hit 90%, else:”." } else { "" };
             entry.words = "not used".into();
+            entry.unused_ns = Some(UNBOUNDED);
             entry.doubt =
                 Some(format!("No line uses this number: write its name in a step.{for_cache}"));
+        }
+    }
+
+    /// Marks the parts whose time varies, if the request's time does not.
+    pub(super) fn doubt_varying_parts(&mut self) {
+        let varies = |entry: &Entry| entry.value.as_ref().is_some_and(Value::varies);
+        if self.entries.iter().any(|entry| entry.step().is_some() && varies(entry)) {
+            return;
+        }
+        for entry in &mut self.entries {
+            if matches!(entry.role, Role::Part) && varies(entry) {
+                let why = "This spread is not used: give one to the step that includes this part.";
+                entry.doubt = Some(why.into());
+                entry.unused_ns = Some(UNBOUNDED);
+            }
         }
     }
 

@@ -4,6 +4,7 @@
 
 use super::Source;
 use crate::model::percentiles::percentile;
+use crate::model::read;
 use crate::model::read::vocabulary::{BUDGET, PARALLEL, ROUND_TRIP, is_among};
 use estimate::notepad::{Reference, says, says_only, words};
 
@@ -32,24 +33,12 @@ pub fn is_general(label: &str) -> bool {
     specific(label).is_empty()
 }
 
-/// Whether the line sets the request's time budget, in its words or in a title such as “Checkout
-/// (200 ms budget)”. A title such as “Latency budget” sets none.
+/// Whether the line sets the request's time budget. A title such as “Latency budget” sets none.
 pub fn sets_budget(source: &Source, has_mentions: bool) -> bool {
     let is_only_title = (source.is_title || source.heads_list || source.has_children)
         && !has_mentions
         && !source.text.split([' ', '(', ':', '=']).any(estimate::notepad::is_figure);
-    let is_in_title = || {
-        let all: Vec<_> = words(&source.text)
-            .filter(|word| !is_among(word, GENERAL) && percentile(word).is_none())
-            .collect();
-        let is_beside_time = |pair: &[&str]| {
-            pair.iter().any(|word| is_among(word, BUDGET) || is_among(word, "target goal"))
-                && pair.iter().any(|word| word.starts_with(char::is_numeric))
-        };
-        source.text.contains(['(', '—', '–', '-', ',']) && all.windows(2).any(is_beside_time)
-    };
-    (is_budget(source) && !is_only_title)
-        || (source.is_title && source.times.len() == 1 && is_in_title())
+    is_budget(source) && !is_only_title
 }
 
 /// Whether a line that is no step is a heading or a sentence, and not a step that lacks its time.
@@ -85,8 +74,8 @@ pub fn is_whole(label: &str) -> bool {
         || label.contains("nd-to-end")
 }
 
-/// Whether the line's label names a budget. The last noun decides: “checkout SLO” is a
-/// budget, and “deadline check” is a step.
+/// Whether the line's label names a budget, and nothing else. With any other word, as in “checkout
+/// SLO” and “check user budget”, it may name a step: see `may_be_budget`.
 pub fn is_budget(source: &Source) -> bool {
     let text = source.text.as_str();
     let label = if text.starts_with(char::is_numeric) {
@@ -94,28 +83,13 @@ pub fn is_budget(source: &Source) -> bool {
     } else {
         source.label()
     };
-    let label = label.rsplit(", ").next().unwrap_or(label);
-    // The subject of “budget for checkout” and of “budget per call” is “budget”.
-    let subject =
-        label.split(" for ").next().and_then(|start| start.split(" per ").next()).unwrap_or(label);
 
-    // “checkout SLO 200 ms”
-    let is_named = words(&specific(subject))
-        .filter(|word| !is_among(word, GOAL))
-        .last()
-        .is_some_and(|word| is_among(word, BUDGET));
-    // “target 200 ms”, “must answer in 200 ms”
-    let is_goal = (says(subject, GOAL) && says_only(&specific(subject), &[GOAL, "max"].join(" ")))
-        || says(label, "must should want aim")
-        || (subject.ends_with(" target") && !says(subject, "to"));
+    // “our SLO 200 ms”, “target 200 ms”
+    let is_named = (says(label, BUDGET) || says(label, GOAL))
+        && says_only(&specific(label), &format!("{BUDGET} {GOAL} max"));
     // “max latency 200 ms”, “p99 < 200 ms”
     let is_bound = (says(label, "latency time") && is_among(&specific(label), "max maximum"))
         || (is_general(label) && text.contains(['<', '≤']) && !label.is_empty());
-    // “SLO: 99% of requests < 200 ms”
-    let is_named_bound = text.split_once(['<', '≤']).is_some_and(|(left, _)| {
-        crate::model::read::times(left).is_empty()
-            && (says(left, BUDGET) || says(left, "target goal"))
-    });
     // “budget soon” is a budget, too, so that the error asks for its time.
     let lacks_time = text.starts_with("budget ") && !text.contains(char::is_numeric);
 
@@ -125,25 +99,43 @@ pub fn is_budget(source: &Source) -> bool {
         .is_some_and(|rest| rest.trim_start().starts_with(['-', '−', '/', '*']))
         && !text.contains("**")
         && (!text.contains(char::is_numeric) || text.matches(['-', '/']).count() > 1);
-    (is_named || is_goal || is_bound || is_named_bound || lacks_time)
-        && !is_remainder(label)
-        && !is_formula
+    (is_named || is_bound || lacks_time) && !is_formula
 }
 
-/// Whether a label has a word for a budget, although it may name a step, as “target lookup” does.
-pub fn names_target(label: &str) -> bool {
-    let name = label.split('(').next().unwrap_or(label);
-    says(name, BUDGET) || says(name, "target goal")
+/// Whether a text has a word for a budget.
+pub fn names_target(text: &str) -> bool {
+    says(text, BUDGET) || says(text, "target goal")
 }
 
-/// Whether a line is no item of a list, but prose that speaks of a target.
-pub fn is_sentence_about_target(source: &Source) -> bool {
+/// Splits a line such as `a 200 ms target: db 50 ms, render 20 ms` into its budget and its steps.
+pub fn budget_before_steps(text: &str) -> Option<(&str, &str)> {
+    let has_time = |text: &str| !read::times(text).is_empty();
+    let (budget, steps) = text.split_once(": ")?;
+    (names_target(budget) && has_time(budget) && has_time(steps)).then_some((budget, steps))
+}
+
+/// Whether a line speaks of a budget, but could also be a step. Only the user knows.
+pub fn may_be_budget(source: &Source) -> bool {
     const MOST_WORDS_IN_STEP: usize = 7;
-    let text = source.text.split('(').next().unwrap_or_default();
-    !source.has_bullet
-        && words(text).filter(|word| word.starts_with(char::is_alphabetic)).count()
-            > MOST_WORDS_IN_STEP
-        && (names_target(text) || says(text, "expect expected maximum"))
+    if budget_before_steps(&source.text).is_some() {
+        return true;
+    }
+
+    let before_remark = source.text.split('(').next().unwrap_or_default();
+    let word_count =
+        words(before_remark).filter(|word| word.starts_with(char::is_alphabetic)).count();
+    let is_sentence = !source.has_bullet && word_count > MOST_WORDS_IN_STEP;
+    // As in `db 20 ms (budget 50 ms)`.
+    let is_step_with_own_budget = !is_sentence
+        && source.times.len() > 1
+        && read::own_limits(&source.text, false).is_some_and(|(limits, _)| limits.budget.is_some());
+    if is_step_with_own_budget || is_budget(source) {
+        return false;
+    }
+
+    names_target(&source.text)
+        || says(source.label(), "must should want aim")
+        || (is_sentence && says(before_remark, "expect expected maximum"))
 }
 
 /// Whether the label names what is left of a budget.

@@ -29,6 +29,9 @@ use super::read::{self, Mention, Problem, Step, Value, vocabulary::ROUND_TRIP};
 use estimate::notepad::{self, Layout, LineRole, Names, Reference, line_numbers, says};
 pub use source::Source;
 
+/// An `Entry::unused_ns` that could change the verdict on any budget.
+const UNBOUNDED: f64 = f64::INFINITY;
+
 #[derive(Clone, Default)]
 pub enum Role {
     /// A heading, a remark or an empty line.
@@ -58,6 +61,9 @@ pub struct Entry {
     /// A warning for the user.
     pub doubt: Option<String>,
     pub value: Option<Value>,
+    /// If the line has a number that the result does not use: how long the request could take
+    /// according to that number, in ns. `UNBOUNDED` if that is not known.
+    pub unused_ns: Option<f64>,
     /// The name by which later lines may refer to it. May be empty.
     pub name: String,
     /// The lines that it refers to.
@@ -105,6 +111,7 @@ pub fn read(text: &str, numbers: NumberSet) -> Vec<Entry> {
     }
     script.check_totals();
     script.doubt_unused_values();
+    script.doubt_varying_parts();
     script.entries
 }
 
@@ -133,6 +140,7 @@ impl Script {
     fn entry(&mut self, source: &Source) -> Entry {
         let mut entry =
             Entry { source: source.clone(), doubt: source.doubt.clone(), ..Entry::default() };
+        entry.unused_ns = source.has_unread_number.then_some(UNBOUNDED);
         match &source.settled {
             Some((role, words)) => entry.set(role.clone(), words),
             None => self.interpret(&mut entry, source),
@@ -175,8 +183,7 @@ impl Script {
         let is_allotted = entry.uses.len() == 1 && read::share(text).is_some() && says(text, "of");
         entry.is_allowance = (entry.uses.iter().any(|line| self.entries[*line].is_allowance)
             && !is_allotted)
-            || labels::is_remainder(label)
-            || (says(label, "headroom slack margin") && self.is_rest_of_budget(entry));
+            || labels::is_remainder(label);
         // As in `size = 2 MB`.
         let is_other_quantity = |value: &Value| {
             !value.is_time()
@@ -281,15 +288,6 @@ impl Script {
         if entry.doubt.is_none() {
             entry.doubt = self.doubt_about_step(entry).map(String::from);
         }
-    }
-
-    /// Whether this line's time is exactly what the steps above leave of the budget.
-    fn is_rest_of_budget(&self, entry: &Entry) -> bool {
-        let spent = self
-            .time_of(0..self.entries.len())
-            .zip(entry.value.as_ref())
-            .and_then(|(steps, own)| Some(steps.fixed_ns()? + own.fixed_ns()?));
-        self.entries.iter().any(|entry| matches!(entry.role, Role::Budget(ns) if Some(ns) == spent))
     }
 
     /// Reads a budget. Only the first one is checked.

@@ -1,5 +1,5 @@
 //! Finds the lines that run in parallel with the step above them, although no group says so: those
-//! with a *mark*, such as `db 20 ms (parallel)` or `cache 5 ms (in parallel with db)`, and those in
+//! with a *mark*, such as `db 20 ms in parallel` or `cache 5 ms (in parallel with db)`, and those in
 //! a list under a heading such as `Parallel calls:`.
 
 use super::{Source, labels, markup};
@@ -18,7 +18,12 @@ fn mark_of(source: &Source) -> Option<Mark> {
     if source.settled.is_some() || !says(text, PARALLEL) {
         return None;
     }
-    text.rmatch_indices(['(', '[', ',']).find_map(|(start, _)| {
+    let mut starts: Vec<_> = text.rmatch_indices(['(', '[', ',']).collect();
+    // `db 20 ms in parallel` has a mark, too, because it means nothing by itself.
+    if read::step(text, source.numbers).is_none() {
+        starts.extend(text.rmatch_indices(" in "));
+    }
+    starts.into_iter().find_map(|(start, _)| {
         let end = text[start..].find([')', ']']).map_or(text.len(), |end| start + end + 1);
         let (words, partner) =
             text[start..end].split_once(" with ").unwrap_or((&text[start..end], ""));

@@ -45,6 +45,7 @@ fn without(source: &Source, remark: Range<usize>) -> Source {
     let quote = cut.map_or(text.into(), |(end, _)| format!("{}…", &text[..end]));
     let mut shorter = source.clone();
     shorter.doubt = Some(format!("“{quote}” is read as a remark, and not calculated."));
+    shorter.has_unread_number = text.contains(char::is_numeric);
     markup::blank(&mut shorter.text, remark);
     shorter.text.truncate(shorter.text.trim_end().len());
     shorter.times = read::times(&shorter.text);
@@ -68,6 +69,7 @@ fn only_time(source: &Source) -> Option<Source> {
     if !source.label().is_empty() {
         shorter.row_name.get_or_insert_with(|| source.label().into());
     }
+    shorter.has_unread_number = source.times.iter().any(|other| *other != ns);
     shorter.doubt = Some(format!("Only the {} in this line is read.", time(ns)));
     Some(shorter)
 }

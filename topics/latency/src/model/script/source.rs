@@ -34,6 +34,8 @@ pub struct Source {
     pub(super) related: Option<Range<usize>>,
     /// A warning about its place in the sheet.
     pub(super) doubt: Option<String>,
+    /// Whether `text` leaves out a number that could change the result.
+    pub(super) has_unread_number: bool,
     /// The name of a table's row, if `text` has only a part of it.
     pub(super) row_name: Option<String>,
     /// `Layout::Continuation` means that it begins with an operator, and so continues the line
@@ -143,8 +145,19 @@ impl Source {
 
     /// Asks which of these roles it has.
     pub(super) fn ask_role(&mut self, question: &'static str, why: &str, roles: [LineRole; 2]) {
+        let problem = self.role_question(question, why, roles);
+        self.settled = Some((Role::Faulty(problem), String::new()));
+    }
+
+    /// The question which of these roles it has.
+    pub(super) fn role_question(
+        &self,
+        question: &'static str,
+        why: &str,
+        roles: [LineRole; 2],
+    ) -> Problem {
         let choice = |role: LineRole| (role.name().into(), role.given_to(&self.typed));
-        self.ask(question, why, roles.map(choice).into());
+        Problem::new(&(0..self.text.len()), why).choosing(question, roles.map(choice).into())
     }
 
     pub(super) fn is_text(&self) -> bool {
@@ -215,6 +228,7 @@ fn begins_with_bullet(lines: &[&str], index: usize, above: Option<&Source>) -> b
     // Below a budget or a stated total, dashes list its parts.
     let begins_list = |above: &Source| {
         labels::is_budget(above)
+            || labels::may_be_budget(above)
             || (above.is_title && labels::sum(above.label()).is_some())
             || (above.layout == Layout::Plain && above.typed.trim().starts_with("- "))
     };

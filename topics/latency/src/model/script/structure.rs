@@ -1,6 +1,6 @@
-//! Finds the lines that only look like steps, from the sheet's indents and its arithmetic: the
-//! parts of another line, and the totals of their neighbours. Where both readings are likely, it
-//! asks.
+//! Finds the lines that only look like steps: the parts of another line, by their indent, and the
+//! totals of their neighbours, by their name. A step can equal the sum of the others by chance, or
+//! have “budget” in its name, so such a line is only asked about.
 //!
 //! It works on a first reading of the sheet, in which all these lines are steps, and records its
 //! findings in their `Source`s for the next reading.
@@ -24,15 +24,16 @@ pub struct Structure<'a> {
 
 /// Returns whether the sheet has to be read again.
 pub fn mark(script: &mut Script, sources: &mut [Source]) -> bool {
-    let steps: Vec<_> = (0..sources.len()).filter(|line| script.seconds(*line).is_some()).collect();
+    let lines = 0..sources.len();
     let mut structure = Structure { script, sources, has_changed: false };
-    let Some((&first, later)) = steps.split_first() else { return false };
+    for line in lines.clone() {
+        structure.ask_about_budget(line);
+    }
 
+    let steps: Vec<_> = lines.filter(|line| structure.script.seconds(*line).is_some()).collect();
+    let Some((&first, later)) = steps.split_first() else { return structure.has_changed };
     for &line in steps.iter().rev() {
         structure.find_parts(line, line == first);
-    }
-    for &line in &steps {
-        structure.ask_about_budget(line);
     }
     // A total at the top comes last, because it must not add the subtotals below it.
     let last = (0..structure.sources.len())
@@ -163,26 +164,29 @@ impl Structure<'_> {
         }
     }
 
-    /// Asks about a step that speaks of a target: in a sentence, or in its name if no step is longer.
+    /// Asks about a line that may be the budget.
     fn ask_about_budget(&mut self, line: usize) {
-        let Some(own) = self.script.seconds(line) else { return };
-        let source = &self.sources[line];
-        let is_longest = || {
-            let all = self.script.medians(0..self.sources.len());
-            all.len() > 1 && all.iter().all(|other| *other <= own)
+        let entry = &mut self.script.entries[line];
+        let source = &mut self.sources[line];
+        let has_time = match &entry.role {
+            Role::Step(step) => !step.opens_group,
+            Role::Faulty(_) => !source.times.is_empty(),
+            _ => false,
         };
-        let is_open = source.role.is_none()
-            && source.settled.is_none()
-            && self.script.entries[line].uses.is_empty();
-        let source = &self.script.entries[line].source;
-        if is_open
-            && (labels::is_sentence_about_target(source)
-                || (labels::names_target(source.label()) && is_longest()))
-        {
-            let why = "this sounds like a target, which is not added";
-            self.ask(line, "Budget, or step?", why, LineRole::Budget);
-            self.script.entries[line].role = Role::Value;
+        let is_open = has_time && source.role.is_none() && source.settled.is_none();
+        // `db: 40% of budget` only refers to the budget.
+        let is_about_itself = entry.uses.is_empty() || labels::names_target(source.label());
+        if !is_open || !is_about_itself || !labels::may_be_budget(&entry.source) {
+            return;
         }
+
+        let choices = vec![
+            (LineRole::Budget.name().into(), as_budget(&source.typed)),
+            (LineRole::Step.name().into(), LineRole::Step.given_to(&source.typed)),
+        ];
+        source.ask("Budget, or step?", "this may be a budget, which is not added", choices);
+        entry.role = Role::Value;
+        self.has_changed = true;
     }
 
     /// Whether a line is a total with a typed time.
@@ -278,30 +282,38 @@ impl Structure<'_> {
         let ratio = ratio(&nearest);
         let terms = self.script.medians(nearest.clone());
         let lines = line_numbers(&self.script.steps(nearest.clone()));
-        let is_named = labels::is_whole(label) || (is_outermost && self.repeats_total(line));
-        let is_general = labels::is_general(label) && !label.is_empty();
-        if is_certain
-            || (is_named && NEAR.contains(&ratio))
-            || ((stands_out || is_general) && agrees(ratio, 1.0))
-        {
+        let is_named = labels::is_whole(label);
+        if is_certain || (is_named && NEAR.contains(&ratio)) {
             return self.assign(line, LineRole::Total, nearest);
         }
-        if (is_named || says(label, "total")) && terms.iter().all(|term| *term <= own) {
-            let why = format!("this sounds like the total of {lines}, but is not their sum");
-            return self.ask(line, "Total, or step?", &why, LineRole::Total);
-        }
-        if !is_same(ratio, 1.0) {
-            return;
-        }
 
-        // Only the arithmetic speaks for a total. A few round numbers often add up by chance.
-        let why = format!("equals the sum of {lines}");
-        match (terms.len() > 2, terms.iter().any(|term| !is_round(*term))) {
-            (true, true) => self.assign(line, LineRole::Total, nearest),
-            (false, false) => self
-                .warn(line, format!("This is added, but it {why}: make it a total if it is one.")),
-            _ => self.ask(line, "Total, or step?", &format!("this {why}"), LineRole::Total),
-        }
+        let sounds_like_total =
+            is_named || says(label, "total") || (is_outermost && self.repeats_total(line));
+        // A total that stands out may be rounded.
+        let is_sum = if stands_out { agrees(ratio, 1.0) } else { is_same(ratio, 1.0) };
+        let why = if is_sum {
+            // Two round numbers add up to a third too often to ask each time.
+            if !stands_out && terms.len() == 2 && terms.iter().all(|term| is_round(*term)) {
+                let doubt = format!(
+                    "This is added, but it equals the sum of {lines}: make it a total if it is one."
+                );
+                return self.warn(line, doubt);
+            }
+            format!("this equals the sum of {lines}")
+        } else if sounds_like_total && terms.iter().all(|term| *term <= own) {
+            format!("this sounds like the total of {lines}, but is not their sum")
+        } else {
+            return;
+        };
+        self.ask(line, "Total, or step?", &why, LineRole::Total);
+    }
+}
+
+/// A line, rewritten so that it sets the budget. Steps after the budget get a line of their own.
+fn as_budget(typed: &str) -> String {
+    match labels::budget_before_steps(typed) {
+        Some((budget, steps)) => format!("{}\n{steps}", LineRole::Budget.given_to(budget)),
+        None => LineRole::Budget.given_to(typed),
     }
 }
 

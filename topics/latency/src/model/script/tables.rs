@@ -75,6 +75,7 @@ fn describe_header(header: &mut Source, table: &Table, rows: &[&str]) {
         header.ask(WHICH_UNIT, &format!("the column “{title}” has no unit"), choices.into());
     } else if !unused.is_empty() {
         header.leave_out(&format!("columns that are not added: {}", unused.join(", ")));
+        header.has_unread_number = table.leaves_out_worst_case();
     }
     if table.lists_alternatives() {
         let why = "The rows are added as steps of one request: make a row a note if it is \

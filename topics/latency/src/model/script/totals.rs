@@ -1,7 +1,7 @@
 //! Lines that sum up others: `total`, `Total: 200 ms`, `total = a + b` and `+ 20%`.
 
 use super::structure::NEAR;
-use super::{Entry, Role, Script, labels};
+use super::{Entry, Role, Script, UNBOUNDED, labels};
 use crate::model::read::{self, Mention, Step, Value};
 use crate::model::show::{SECOND, rounded, time};
 use estimate::notepad::{LineRole, Reference, agrees, line_numbers, says};
@@ -115,7 +115,11 @@ impl Script {
             .into_iter()
             .find(|first| agree(entry.value.as_ref(), self.time_of(*first..end).as_ref(), test))
         {
+            let stated = entry.value.take();
             self.sum_up(entry, first);
+            if !calculates {
+                entry.check_stated_total(stated.as_ref());
+            }
             self.demote_used_lines(entry, mentions);
         } else if claimed.is_none() {
             if sounds_like_total && mentions.is_empty() {
@@ -141,7 +145,7 @@ impl Script {
         } else {
             let stated = entry.value.take();
             self.sum_up(entry, starts[0]);
-            entry.doubt = objection(stated.as_ref(), entry.value.as_ref());
+            entry.check_stated_total(stated.as_ref());
         }
         true
     }
@@ -164,8 +168,8 @@ impl Script {
     }
 
     /// Turns lines into values if this formula repeats their times, so that those are not added
-    /// twice. `0.9 × 2 ms + 0.1 × 50 ms` does that to the lines for a hit and a miss, and `3 × 50
-    /// ms` to `RTT 50 ms`.
+    /// twice. `0.9 × 2 ms + 0.1 × 50 ms` does that to the lines for a hit and a miss. One time can
+    /// recur by chance, so `3 × 50 ms` only makes `RTT 50 ms` a question.
     pub(super) fn demote_copied_times(&mut self, entry: &Entry) {
         let text = &entry.source.text;
         if entry
@@ -194,15 +198,20 @@ impl Script {
         let is_summary = labels::is_result(&entry.name)
             || labels::sum(&entry.name).is_some()
             || (origins.len() > 1 && (entry.source.label().is_empty() || text.contains("max(")));
-        let words = format!("value, used in {}", line_numbers(&[self.entries.len()]));
+        let formula = line_numbers(&[self.entries.len()]);
+        let words = format!("value, used in {formula}");
         for line in origins {
             let origin = &mut self.entries[line];
-            if is_summary
-                || origin.name.eq_ignore_ascii_case("rtt")
-                || says(&origin.source.text, "per each")
-            {
+            let is_unit_cost =
+                origin.name.eq_ignore_ascii_case("rtt") || says(&origin.source.text, "per each");
+            if is_summary {
                 origin.value = read::times(&origin.source.text).pop().map(Value::fixed);
                 origin.set(Role::Value, &words);
+            } else if is_unit_cost {
+                let why = format!("{formula} has the same time, and may include this one");
+                let roles = [LineRole::Variable, LineRole::Step];
+                origin.role =
+                    Role::Faulty(origin.source.role_question("Variable, or step?", &why, roles));
             }
         }
     }
@@ -222,30 +231,41 @@ impl Script {
                 continue;
             }
             entry.words = format!("sum of {}", line_numbers(&steps));
-            entry.doubt = objection(entry.value.as_ref(), sum.as_ref());
-            entry.value = sum;
+            let stated = std::mem::replace(&mut entry.value, sum);
+            entry.check_stated_total(stated.as_ref());
         }
     }
 }
 
-/// A warning if the stated total cannot be confirmed by the sum of the steps.
-fn objection(stated: Option<&Value>, sum: Option<&Value>) -> Option<String> {
-    match sum.and_then(Value::fixed_ns) {
-        Some(_) if agree(stated, sum, agrees) => None,
-        Some(ns) => Some(format!(
-            "The steps add up to {}, not {}.",
-            time(ns),
-            time(stated?.amount * SECOND)
-        )),
-        None => Some(match stated.zip(sum) {
-            Some((stated, sum)) if !NEAR.contains(&(stated.amount / sum.amount)) => format!(
-                "The steps typically add up to about {}, not {}.",
-                rounded(sum.amount * SECOND, 2),
-                time(stated.amount * SECOND)
-            ),
-            _ => "This time is not used: the steps vary, so compare it with the median and p99 \
-                  below."
-                .into(),
-        }),
+impl Entry {
+    /// Compares a typed total with the sum of its steps, which is the line's value. If the sum does
+    /// not confirm it, the line gets a warning, and its time counts as unused.
+    fn check_stated_total(&mut self, stated: Option<&Value>) {
+        let Some(stated) = stated else { return };
+        let stated_ns = stated.amount * SECOND;
+        let sum = self.value.as_ref();
+        let is_confirmed = agree(Some(stated), sum, agrees);
+        let mut unused_ns = UNBOUNDED;
+
+        let why = if let Some(sum_ns) = sum.and_then(Value::fixed_ns) {
+            if !is_confirmed {
+                format!("The steps add up to {}, not {}.", time(sum_ns), time(stated_ns))
+            } else if stated.varies() {
+                "This spread is not used: give the steps their own percentiles.".into()
+            } else {
+                return;
+            }
+        } else if let Some(sum) = sum
+            && !NEAR.contains(&(stated.amount / sum.amount))
+        {
+            let typical = rounded(sum.amount * SECOND, 2);
+            format!("The steps typically add up to about {typical}, not {}.", time(stated_ns))
+        } else {
+            unused_ns = stated.fixed_ns().unwrap_or(UNBOUNDED);
+            "This time is not used: the steps vary, so compare it with the median and p99 below."
+                .into()
+        };
+        self.doubt = Some(why);
+        self.unused_ns.get_or_insert(unused_ns);
     }
 }
