@@ -114,6 +114,13 @@ impl Eval {
         swings.clone()
     }
 
+    /// Whether `tornado` covers every range that the result of a line depends on.
+    pub fn compares_all_ranges(&self, line: usize) -> bool {
+        let sources = self.sheet.dependencies(line);
+        let literals = sources.iter().flat_map(|source| self.sheet.literals_of(*source));
+        literals.filter(|(_, literal)| literal.is_range()).count() <= estimate::MOST_RANGES
+    }
+
     /// Whether a line is an input: only a number or a range, not a calculation.
     pub fn is_input(&self, line: usize) -> bool {
         let parsed = self.sheet.lines.get(line).and_then(|line| line.parsed.as_ref());

@@ -3,7 +3,7 @@
 
 use crate::settings::Setting;
 use estimate::notepad::with_composed_accents;
-use estimate::{MOST_LINES, TextLimit};
+use estimate::{MOST_BYTES, MOST_LINES, TextLimit};
 use explainer::{Fit, OwnData, SettingSpec, Typed};
 use std::rc::Rc;
 
@@ -14,7 +14,7 @@ const IN_LINK: usize = 6_000;
 pub const KEY: &str = "sheet";
 
 /// Limits on the lines and bytes of sheet text that are stored.
-const LIMIT: TextLimit = TextLimit { lines: MOST_LINES, bytes: 400_000 };
+const LIMIT: TextLimit = TextLimit { lines: MOST_LINES, bytes: MOST_BYTES };
 
 #[derive(Clone, Debug, Default)]
 pub struct Data {

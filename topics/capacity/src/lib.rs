@@ -118,7 +118,7 @@ impl Explainer for World {
              peak. Servers and icons are counted; the load, pipes and piles of disks grow with \
              their values, but not in proportion.",
             "Price lists are for one US region, or for Germany at Hetzner, and most rows are \
-             second-hand. Without a list, prices are round assumptions. The bill is for the \
+             second-hand. A CDN’s prices are for users in North America and Europe. Without a list, prices are round assumptions. The bill is for the \
              minimum: it has no spare servers, backups, NAT gateways, discounts, free allowances, \
              tax or staff.",
             "In an order, machines share their work evenly, and those that hold data keep room to \
@@ -183,6 +183,11 @@ impl Explainer for World {
             Correction {
                 what: "an order finds more of a sheet’s own margins, and does not add to them",
                 touches: &["order&preset=kafka-cluster", "order&sheet"],
+            },
+            Correction {
+                what: "a name such as “messages per user” or “storage per day” gives its unit, \
+                       and spare servers can be added to a quotient",
+                touches: &["sheet"],
             },
         ],
     };

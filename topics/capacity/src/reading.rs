@@ -3,7 +3,7 @@
 use crate::edit::written;
 use crate::eval::{Eval, literals};
 use estimate::notepad::line_numbers;
-use estimate::{Literal, Sheet, literal_text};
+use estimate::{Literal, Sheet, literal_shown, literal_text};
 use explainer::page::{Clarification, Note, Rewrite};
 use quantity::{Number, Separators};
 use sim::decimal;
@@ -90,6 +90,13 @@ impl Operand<'_> {
     fn reading(&self) -> Option<String> {
         let compact = |text: &str| text.replace([' ', '\u{a0}', ',', '(', ')'], "");
         let read = literal_text(self.literal).text();
+        if self.literal.is_log_uniform() {
+            let middle = literal_shown(self.literal, self.literal.at(0.5)).text();
+            return Some(format!(
+                "{read} spans a factor of ten or more, so this calculator takes its geometric \
+                 mean, {middle}"
+            ));
+        }
         let usual = [&read, &written(self.literal, self.literal.low, self.literal.high)]
             .map(|text| compact(text));
         if usual.contains(&compact(self.typed)) {

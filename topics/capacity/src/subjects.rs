@@ -107,7 +107,9 @@ impl Subjects for World {
 
         let swings = eval.tornado(line);
         let most = swings.first().and_then(|swing| eval.sheet.literals.get(swing.literal));
-        if let Some((input, _)) = most.filter(|(input, _)| *input != line) {
+        if let Some((input, _)) = most.filter(|(input, _)| *input != line)
+            && eval.compares_all_ranges(line)
+        {
             text += &format!("; its most important range is in {}", eval.title(*input));
         }
         Some(text + ".")

@@ -6,7 +6,9 @@ mod day;
 mod estimate;
 mod formula;
 mod own_names;
+mod reported;
 mod sliders;
+mod thresholds;
 mod topic;
 
 use capacity::REGISTRATION;

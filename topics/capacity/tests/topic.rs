@@ -529,6 +529,7 @@ fn long_chains_of_ranges_are_bounded() {
         capacity::World::new(&<capacity::Settings as explainer::SettingsSchema>::new(), 0, &data);
     let swings = world.eval.tornado(299);
     assert_eq!(swings.len(), 60);
+    assert!(world.eval.compares_all_ranges(9) && !world.eval.compares_all_ranges(299));
     assert!(std::rc::Rc::ptr_eq(&swings, &world.clone().eval.tornado(299)), "once for a text");
 }
 

@@ -67,8 +67,8 @@ pub use number::digits;
 pub use parse::{Expr, Fault, Kind, Literal, Parsed};
 pub use published::{Published, published};
 pub use rough::{Rough, roughly};
-pub use sample::{Sampler, Spread, Swing, tornado};
-pub use sheet::{Claim, Line, MOST_LINES, MOST_WIDE, Price, Sheet, Tier, Unused};
+pub use sample::{MOST_RANGES, Sampler, Spread, Swing, tornado};
+pub use sheet::{Claim, Line, MOST_BYTES, MOST_LINES, MOST_WIDE, Price, Sheet, Tier, Unused};
 pub use show::{
     Shown, count, literal_shown, percent, show, show_in, shown, shown_as, shown_briefly,
     size as unit_size,

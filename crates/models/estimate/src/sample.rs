@@ -9,7 +9,7 @@ mod quantiles;
 mod sensitivity;
 
 use quantiles::spread;
-pub use sensitivity::{Swing, tornado};
+pub use sensitivity::{MOST_RANGES, Swing, tornado};
 
 use super::call::called;
 use super::parse::Literal;

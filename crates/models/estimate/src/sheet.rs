@@ -33,7 +33,7 @@ pub const MOST_LINES: usize = 2_000;
 /// A line can have at most this many characters.
 pub const MOST_WIDE: usize = 10_000;
 /// A sheet can have at most this many bytes.
-const MOST_BYTES: usize = 200_000;
+pub const MOST_BYTES: usize = 400_000;
 
 #[derive(Clone, Debug, Default)]
 pub struct Line {
@@ -183,7 +183,7 @@ impl Sheet {
             return None;
         }
         if bytes > MOST_BYTES {
-            return whole("a sheet has 200,000 characters at most: this line is not read");
+            return whole("a sheet has 400,000 bytes at most: this line is not read");
         }
         if line.text.chars().count() > MOST_WIDE {
             return whole("a line has 10,000 characters at most");

@@ -122,6 +122,11 @@ pub fn percent(value: f64, downtime: f64) -> String {
 
 /// Shows a value, given in base units, in units that suit its size.
 pub fn show(value: f64, dim: &Dim) -> Shown {
+    show_per(value, dim, None)
+}
+
+/// Like `show`, but a rate is shown per `period`, if there is one.
+fn show_per(value: f64, dim: &Dim, period: Option<Unit>) -> Shown {
     let dim = dim.without_counts();
     if dim.is_plain() && value > 0.9 && value < 1.0 {
         return Shown { number: percent(value, 1.0 - value), units: Vec::new() };
@@ -136,9 +141,11 @@ pub fn show(value: f64, dim: &Dim) -> Shown {
     match dim.exponent(&Base::Time) {
         0 => {}
         -1 => {
-            let (period, seconds) = period_of_rate(value.abs(), &dim);
+            let chosen =
+                period.as_ref().and_then(|unit| Some((&*unit.words.first()?.0, unit.factor)));
+            let (word, seconds) = chosen.unwrap_or_else(|| period_of_rate(value.abs(), &dim));
             amount *= seconds;
-            units.push((period.into(), -1));
+            units.push((word.into(), -1));
         }
         exponent => units.push(("s".into(), exponent)),
     }
@@ -269,11 +276,20 @@ fn shown_within(sheet: &Sheet, line: usize, value: f64, readable: Range<f64>) ->
         return with_readable_prefix(sheet, line, value, readable)
             .or_else(|| shown_in_bytes(sheet, line, value));
     }
-    let mut shown = show(value / quantity::Unit::BIT.factor(), &sheet.outcome(line)?.dim);
+    let mut shown = show_per(
+        value / quantity::Unit::BIT.factor(),
+        &sheet.outcome(line)?.dim,
+        period_in_name(sheet, line),
+    );
     for (word, _) in shown.units.iter_mut().filter(|(word, _)| SIZES.contains(&word.as_str())) {
         *word = word.replace('B', "bit");
     }
     Some(shown)
+}
+
+/// The day of a line that is called `storage per day`.
+fn period_in_name(sheet: &Sheet, line: usize) -> Option<Unit> {
+    units::unit_after_per(sheet.lines.get(line)?.name.as_deref()?, Base::Time)
 }
 
 /// Whether a line calculates a bandwidth, names no unit for it, and has all its data in bits.
@@ -308,7 +324,9 @@ pub fn shown_in_bytes(sheet: &Sheet, line: usize, value: f64) -> Option<Shown> {
     if let Kind::Literal(literal) = &parsed.expr.kind {
         return Some(literal_shown(literal, value));
     }
-    let Some(downtime) = outcome.downtime else { return Some(show(value, &outcome.dim)) };
+    let Some(downtime) = outcome.downtime else {
+        return Some(show_per(value, &outcome.dim, period_in_name(sheet, line)));
+    };
     let downtime = if value == outcome.value { downtime } else { 1.0 - value };
     Some(Shown { number: percent(value, downtime), units: Vec::new() })
 }

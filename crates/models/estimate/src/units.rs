@@ -1,7 +1,8 @@
 //! The units of `quantity` with the words that show them, and money and counted nouns besides.
 
 use super::dim::{Base, Dim, singular};
-use super::shorthand::is_among;
+use super::notepad::words;
+use super::shorthand::{self, is_among};
 use quantity::Dimension;
 
 /// A unit such as `GB`, or several units combined, such as `GB/day`.
@@ -112,6 +113,15 @@ pub fn with_nouns_of(wanted: &Unit, dim: &Dim) -> Option<Unit> {
     let mut words: Vec<_> = dim.nouns().map(|(noun, power)| (noun.to_string(), power)).collect();
     words.extend(wanted.words.iter().filter(|(word, _)| !is_counted(word)).cloned());
     Some(Unit { words, factor: wanted.factor, dim })
+}
+
+/// The `GB` of a name such as `price per GB`, if it measures `base`.
+pub fn unit_after_per(name: &str, base: Base) -> Option<Unit> {
+    let wanted = Dim::of(base);
+    words(name)
+        .skip_while(|word| !is_among(word, "per"))
+        .filter_map(shorthand::unit)
+        .find(|unit| unit.dim == wanted)
 }
 
 /// The unit for a noun that is counted, such as `users`.

@@ -7,7 +7,7 @@ use super::diagram::titled;
 use crate::eval::Eval;
 use crate::page;
 use crate::quantity::Quantity;
-use estimate::{Base, Literal, Swing};
+use estimate::{Base, Literal, MOST_RANGES, Swing};
 use sketch::{Sketch, Style, Text, faded};
 
 /// The axis is logarithmic if its ends are more than this many times apart.
@@ -71,10 +71,12 @@ pub fn draw(sketch: &mut Sketch, eval: &Eval, result: usize) -> bool {
         })
     };
 
-    let remark = Text::note(&format!(
-        "The line marks {}: all inputs at their midpoints.",
-        eval.value(result)
-    ));
+    let mut remark =
+        format!("The line marks {}: all inputs at their midpoints.", eval.value(result));
+    if !eval.compares_all_ranges(result) {
+        remark += &format!(" This calculator compares only the {MOST_RANGES} widest ranges.");
+    }
+    let remark = Text::note(&remark);
     let room = titled(sketch, &format!("What matters most for {}", eval.title(result)), remark);
     bars::draw(sketch, room, &swings.iter().enumerate().filter_map(bar).collect::<Vec<_>>());
     true

@@ -169,6 +169,18 @@ impl Parser<'_> {
         {
             self.at = ahead.at;
         }
+        self.skip_nouns();
+
+        // `in the table` says where, and asks for no conversion.
+        let mut ahead = *self;
+        if ahead.eat_word("in") && ahead.eat_word("the") {
+            self.at = ahead.at;
+            self.skip_nouns();
+        }
+    }
+
+    /// Skips nouns and adverbs.
+    fn skip_nouns(&mut self) {
         while let Some((to, word)) = self.next_word_of_phrase() {
             // If the word is the name of a line, the author has left out a × before it.
             let describes = is_noun(word) && !(self.context.known)(word);

@@ -15,7 +15,7 @@ pub struct Swing {
 
 /// The sensitivity analysis covers at most this many ranges, those with the greatest relative
 /// width. Each range costs two evaluations of the result and its dependencies.
-const MOST_RANGES: usize = 60;
+pub const MOST_RANGES: usize = 60;
 
 /// The ranges that a line depends on, the most important first.
 pub fn tornado(sheet: &Sheet, line: usize) -> Vec<Swing> {

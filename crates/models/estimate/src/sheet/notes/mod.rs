@@ -108,10 +108,10 @@ impl Sheet {
     fn evaluate_as_meant(&mut self, i: usize) -> Result<Outcome, Fault> {
         let outcome = self.evaluate_as_typed(i);
         let Some(mut parsed) = self.lines[i].parsed.clone() else { return outcome };
-        let Ok((_, dim)) = value_of(&parsed.expr, self) else { return outcome };
-        if (outcome.is_ok() && conversions::apply(&mut parsed.expr, &dim))
-            || named_units::apply(self, i, &mut parsed.expr, &dim)
-        {
+        let is_converted = outcome.is_ok()
+            && value_of(&parsed.expr, self)
+                .is_ok_and(|(_, dim)| conversions::apply(&mut parsed.expr, &dim));
+        if is_converted || named_units::apply(self, i, &mut parsed.expr) {
             self.lines[i].parsed = Some(parsed);
             return self.evaluate(i);
         }

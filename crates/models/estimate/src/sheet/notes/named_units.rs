@@ -13,18 +13,9 @@ use crate::operator::Operator;
 use crate::parse::{Expr, Kind};
 use crate::sheet::{Line, Sheet};
 use crate::shorthand;
-use crate::units::{self, Unit};
+use crate::units::{self, Unit, unit_after_per};
 use quantity::Dimension;
 use sim::spelling::Lowercase;
-
-/// The `GB` of `price per GB`.
-fn unit_after_per(name: &str, base: Base) -> Option<Unit> {
-    let wanted = Dim::of(base);
-    words(name)
-        .skip_while(|word| !is_among(word, "per"))
-        .filter_map(shorthand::unit)
-        .find(|unit| unit.dim == wanted)
-}
 
 /// The period of a rate with this name: a second for `qps`, a day for `daily views`.
 fn period(name: &str) -> Option<Unit> {
@@ -61,9 +52,20 @@ fn attach(operand: &mut Expr, operator: Operator, unit: Unit) {
     *operand = operator.join(operand.clone(), Expr::amount(1.0, unit, operand.to..operand.to));
 }
 
-/// Gives the factors of line `i` the units that its result, of the dimension `dim`, lacks. Returns
-/// whether `expr` has changed.
-pub fn apply(sheet: &Sheet, i: usize, expr: &mut Expr, dim: &Dim) -> bool {
+/// Gives the factors of line `i` the units that its result lacks. If the terms of a sum cannot be
+/// added, each is completed by itself. Returns whether `expr` has changed.
+pub fn apply(sheet: &Sheet, i: usize, expr: &mut Expr) -> bool {
+    if let Ok((_, dim)) = value_of(expr, sheet) {
+        return complete_product(sheet, i, expr, &dim);
+    }
+    let (Kind::Add(left, right) | Kind::Sub(left, right)) = &mut expr.kind else { return false };
+    let has_left_changed = apply(sheet, i, left);
+    let has_right_changed = apply(sheet, i, right);
+    has_left_changed || has_right_changed
+}
+
+/// Implements `apply` for an expression of the dimension `dim`.
+fn complete_product(sheet: &Sheet, i: usize, expr: &mut Expr, dim: &Dim) -> bool {
     let values: Vec<_> =
         multipliers(expr).iter().filter_map(|factor| value_of(factor, sheet).ok()).collect();
     let mut product = Product { sheet, line: i, dim: dim.clone(), values };
@@ -73,7 +75,7 @@ pub fn apply(sheet: &Sheet, i: usize, expr: &mut Expr, dim: &Dim) -> bool {
         let (Some(name), Some(outcome)) = (&sheet.lines[line].name, sheet.outcome(line)) else {
             continue;
         };
-        for rule in [Product::missing_measure, Product::missing_noun] {
+        for rule in [Product::missing_measure, Product::missing_noun, Product::missing_ratio] {
             if let Some((operator, unit)) = rule(&product, name, &outcome.dim) {
                 product.dim = if operator == Operator::Divide {
                     product.dim.over(&unit.dim)
@@ -207,6 +209,21 @@ impl Product<'_> {
         let (noun, _) = self.dim.nouns().find(|(noun, power)| *power < 0 && counts(name, noun))?;
         let fits = factor.nouns().next().is_none() && factor.dimension().data == 0;
         if fits { Some((Operator::Multiply, units::counted(noun))) } else { None }
+    }
+
+    /// Lets `messages per user = 40/day` turn users into messages.
+    fn missing_ratio(&self, name: &str, factor: &Dim) -> Option<(Operator, Unit)> {
+        let name = name.lowercase();
+        let words: Vec<_> = words(&name).collect();
+        let per = words.iter().position(|word| *word == "per")?;
+        let items = *words[..per].last()?;
+        let owner = units::counted(words.get(per + 1)?);
+
+        let is_plural_noun = singular(items) != items && shorthand::unit(items).is_none();
+        let is_bare = factor.parts().iter().all(|(base, power)| *base == Base::Time && *power < 0);
+        let counts_owners = self.dim.nouns().eq(owner.dim.nouns());
+        let ratio = units::counted(items).and(owner, true);
+        (is_plural_noun && is_bare && counts_owners).then_some((Operator::Multiply, ratio))
     }
 
     /// In `pods = 1200 requests / 40`, the name says that the result counts no requests.
