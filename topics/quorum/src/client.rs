@@ -117,6 +117,8 @@ impl Protocol {
             repairs_needed: 0,
             is_rereading: false,
             is_forgotten: false,
+            has_client_given_up: false,
+            has_left_hint: false,
             messages: Vec::with_capacity(usual_message_count),
             pending_events: 0,
             digests: 0,
@@ -240,6 +242,9 @@ impl Protocol {
             && client.coordinator == silent_node
         {
             client.coordinator = next;
+        }
+        if let Some(op) = self.live_op_mut(id) {
+            op.has_client_given_up = true;
         }
         self.complete(at, id, Outcome::Timeout);
     }

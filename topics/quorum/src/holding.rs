@@ -63,9 +63,9 @@ impl Protocol {
         let writes = self.holdable_writes(node);
         let name = self.naming.node(node);
         if writes.is_empty() {
-            let value = self.naming.value_noun();
             return Err(format!(
-                "no write that could be held up is on its way to {name}; write a new {value} first"
+                "no write that could be held up is on its way to {name}; a write can be held up \
+                 once, before it arrives"
             ));
         }
 
@@ -88,9 +88,7 @@ impl Protocol {
 
         let hold_ms = HOLD / MS;
         let head = format!("The write to {name} is held up.");
-        let text = format!(
-            "It will arrive {hold_ms} ms late. Until then, {name} answers reads without it."
-        );
+        let text = format!("Its message takes {hold_ms} ms longer.");
         self.log_event(at, head, text, Tone::Warn, Some(subjects::node(node)));
         Ok(())
     }

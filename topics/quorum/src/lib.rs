@@ -129,8 +129,8 @@ impl Explainer for World {
              next time. A real driver may retry by itself. If its data centre is down, a client \
              turns to another one, which Cassandra’s drivers do not by default.",
             "A replica acknowledges a write when it is safe on its disk. By default, Cassandra \
-             acknowledges first, and flushes its log every 10 s, so a power cut on all replicas \
-             of the write quorum can lose the write.",
+             acknowledges first, and syncs its commit log every 10 s (commitlog_sync: periodic), \
+             so a power cut on all replicas of the write quorum can lose the write.",
             "If a read asks only some replicas, its coordinator prefers itself, then its data \
              centre, then the next nodes of the ring. Cassandra’s snitch would learn to avoid a \
              slow replica.",
@@ -223,6 +223,10 @@ impl Explainer for World {
                 what: "a crashed node forgets the hints that it had yet to write, and how long \
                        its peers were down",
                 touches: &["hints=on"],
+            },
+            Correction {
+                what: "percentiles cover all operations, and not only the latest 10,000",
+                touches: &["load&span>2400"],
             },
         ],
     };

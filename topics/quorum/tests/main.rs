@@ -3,6 +3,7 @@
 
 mod actions;
 mod cassandra;
+mod causes;
 mod deletes;
 mod diagnosis;
 mod drivers;
@@ -10,6 +11,7 @@ mod experiments;
 mod failures;
 mod generated_log;
 mod histories;
+mod limits;
 mod model;
 mod naming;
 mod own;

@@ -147,7 +147,7 @@ impl Protocol {
         client.first_op_since_move = Some(self.next_op);
 
         let head = format!("{client_name} connects to {node_name}.");
-        let text = format!("From now on {node_name} coordinates the operations of this client.");
+        let text = format!("This client sends its next request to {node_name}.");
         self.log_event(at, head, text, Tone::Plain, Some(subjects::client(id)));
         Ok(())
     }

@@ -14,15 +14,18 @@ impl Protocol {
             return Err("the network is already partitioned in this way".into());
         }
 
-        self.partition.side = Some(side);
+        let earlier_side = self.partition.side.replace(side);
         self.partition.since = at;
         self.lose_cut_messages(at);
 
         let nodes = self.naming.nodes(side);
         let head = "The network is partitioned.".into();
-        let text = format!(
+        let mut text = format!(
             "The network cuts {nodes} off from the rest. Each client stays on the side of its node."
         );
+        if earlier_side.is_some() {
+            text += " This replaces the earlier partition.";
+        }
         self.log_event(at, head, text, Tone::Bad, None);
 
         self.connectivity_changed(at);
@@ -66,7 +69,7 @@ impl Protocol {
         self.lose_cut_messages(at);
 
         let head = format!("The link between {both} is cut.");
-        let text = "Both nodes still reach all other nodes.".into();
+        let text = "No message gets from one to the other. This cut affects no other link.".into();
         self.log_event(at, head, text, Tone::Bad, None);
 
         self.connectivity_changed(at);

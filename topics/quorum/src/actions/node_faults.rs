@@ -4,6 +4,7 @@
 
 use super::index_of;
 use crate::protocol::Protocol;
+use crate::settings::ConflictResolution;
 use crate::subjects;
 use crate::types::*;
 use explainer::Tone;
@@ -38,8 +39,7 @@ impl Protocol {
 
         self.bring_up(id);
         let head = format!("{name} comes back.");
-        let text =
-            "It still has its disk, but has missed everything that was written while it was down.";
+        let text = "It still has its disk, but has received nothing while it was down.";
         self.log_event(at, head, text.into(), Tone::Plain, Some(subjects::node(id)));
 
         self.rejoin(at, id);
@@ -66,7 +66,7 @@ impl Protocol {
         let name = self.naming.node(id);
         let about_hints = if had_hints { " Its hints are gone, too." } else { "" };
         let head = format!("{name} comes back with an empty disk.");
-        let text = format!("It answers again, but has no data.{about_hints}");
+        let text = format!("It is running, but has no data.{about_hints}");
         self.log_event(at, head, text, Tone::Bad, Some(subjects::node(id)));
 
         for key in self.keys() {
@@ -119,8 +119,10 @@ impl Protocol {
         let head = format!("The clock of {name} is {ahead_ms} ms ahead now.");
         let text = if ahead_ms == 0 {
             "It is right again."
-        } else {
+        } else if self.setup.settings.conflict_resolution == ConflictResolution::LastWriteWins {
             "Writes that it coordinates get timestamps from the future."
+        } else {
+            "That changes nothing, because logical clocks order the writes here."
         };
         self.log_event(at, head, text.into(), Tone::Warn, Some(subjects::node(id)));
         Ok(())
@@ -150,7 +152,7 @@ impl Protocol {
         }
 
         let head = format!("Data centre {number} comes back.");
-        let text = "Its nodes have missed everything that was written while they were down.";
+        let text = "Its nodes have received nothing while they were down.";
         self.log_event(at, head, text.into(), Tone::Plain, None);
 
         // All nodes are up before the first one rejoins, so that none finds the others silent.

@@ -8,7 +8,7 @@ use super::{Coordinator, Target, nodes_of};
 use crate::model::entry::{self, Dot, Entry};
 use crate::model::level::Level;
 use crate::model::version::{self, Lamport, Stamp};
-use crate::replica::HolderRole;
+use crate::replica::HintCause;
 use crate::settings::ConflictResolution;
 use crate::types::*;
 use explainer::impossible;
@@ -179,9 +179,9 @@ impl Coordinator<'_> {
         self.kind == OpKind::Write && self.cluster.setup.settings.hinted_handoff
     }
 
-    fn keep_hint(&mut self, owner: NodeId, versions: &Versions) {
-        let role = HolderRole::Coordinator;
-        self.cluster.keep_hint(self.now, self.node, owner, self.key, versions, role);
+    fn keep_hint(&mut self, owner: NodeId, versions: &Versions, cause: HintCause) {
+        self.op_mut().has_left_hint = true;
+        self.cluster.keep_hint(self.now, self.node, owner, self.key, versions, cause);
     }
 
     fn keep_hints_for_dead_replicas(&mut self) {
@@ -191,7 +191,7 @@ impl Coordinator<'_> {
         let need_hints = self.op().missing & !self.op().past_hint_window;
         let versions = self.versions_to_send();
         for owner in members(need_hints) {
-            self.keep_hint(owner, &versions);
+            self.keep_hint(owner, &versions, HintCause::OwnerConsideredDead);
         }
 
         // At the level ANY, a hint is as good as an acknowledgement.
@@ -227,7 +227,7 @@ impl Coordinator<'_> {
             .filter(|owner| !has(excluded, *owner))
             .collect();
         for owner in owners {
-            self.keep_hint(owner, &payload);
+            self.keep_hint(owner, &payload, HintCause::NoAcknowledgement);
         }
     }
 

@@ -3,8 +3,8 @@
 use super::Observer;
 use crate::model::merkle::Diff;
 use crate::types::{Op, OpKind, Outcome};
-use sim::Micros;
 use sim::cow_vec::CowVec;
+use sim::{Micros, quantile};
 use std::rc::Rc;
 
 /// Operations are counted when they finish.
@@ -71,6 +71,12 @@ impl Stats {
             OpKind::Read => &self.read_latency,
             OpKind::Write => &self.write_latency,
         }
+    }
+
+    /// The latencies of all successful operations of a kind, in ascending order.
+    pub fn sorted_latencies(&self, kind: OpKind) -> Vec<Micros> {
+        let latencies = self.latencies(kind);
+        quantile::sorted_latest(latencies, latencies.len())
     }
 
     pub(super) fn count_completed(&mut self, op: &Op) {

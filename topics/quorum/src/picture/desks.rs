@@ -12,7 +12,6 @@ use super::shown::{Form, Shown};
 use super::{Extra, highlight, looks, replicas};
 use crate::naming::{TAG_LETTERS, visible_versions};
 use crate::observer::event_texts::kind_text;
-use crate::readouts::WINDOW;
 use crate::settings::Action;
 use crate::subjects;
 use crate::types::{ClientId, Op, OpKind, Outcome, Phase, has, set_of};
@@ -407,9 +406,9 @@ fn draw_waits(sketch: &mut Sketch, shown: &Shown, desk: &Desk, tray: Area) {
     let stats = shown.world.stats();
     let writes = &stats.write_latency;
     let reads = &stats.read_latency;
-    let p99_of = |waits| quantile::of_sorted(&quantile::sorted_latest(waits, WINDOW), 0.99);
-    let write_p99 = p99_of(writes);
-    let read_p99 = p99_of(reads);
+    let p99_of = |kind| quantile::of_sorted(&stats.sorted_latencies(kind), 0.99);
+    let write_p99 = p99_of(OpKind::Write);
+    let read_p99 = p99_of(OpKind::Read);
     let (waits, p99) =
         if desk.kind == OpKind::Write { (writes, write_p99) } else { (reads, read_p99) };
     let end = write_p99.max(read_p99).unwrap_or(0).max(1).next_multiple_of(AXIS_STEP);

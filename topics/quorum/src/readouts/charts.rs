@@ -6,9 +6,8 @@ use crate::model::pbs;
 use crate::types::OpKind;
 use draw::chart::{Axis, Bar, Chart, Plot, Series};
 use draw::scene::Token;
-use sim::cow_vec::CowVec;
 use sim::decimal::fixed;
-use sim::{MS, quantile};
+use sim::{MS, Micros, quantile};
 
 /// The largest k in the chart of k-staleness.
 const MOST_VERSIONS_BACK: u32 = 5;
@@ -58,7 +57,7 @@ pub fn latencies(world: &World) -> Chart {
         name: name.into(),
         ink,
         dashed: false,
-        points: cumulative_curve(world.stats().latencies(kind)),
+        points: cumulative_curve(&world.stats().sorted_latencies(kind)),
     };
     Chart {
         key: "latency",
@@ -77,10 +76,9 @@ pub fn latencies(world: &World) -> Chart {
 }
 
 /// Points of a latency in ms, and the percentage of operations that took no longer.
-fn cumulative_curve(latencies: &CowVec<u32>) -> Vec<(f64, f64)> {
-    let sorted = quantile::sorted_latest(latencies, latencies.len());
+fn cumulative_curve(sorted: &[Micros]) -> Vec<(f64, f64)> {
     let point = |step: usize| {
-        let latency = quantile::of_sorted(&sorted, step as f64 / POINTS as f64)?;
+        let latency = quantile::of_sorted(sorted, step as f64 / POINTS as f64)?;
         let percentage = step as f64 * 100.0 / POINTS as f64;
         Some((latency as f64 / MS as f64, percentage))
     };

@@ -17,9 +17,6 @@ use draw::chart::Chart;
 use explainer::{Check, Ranked, Readout, Readouts};
 use std::rc::Rc;
 
-/// Percentiles use at most this many recent operations: enough for a 99.9th percentile, yet quick
-/// to sort.
-pub(crate) const WINDOW: usize = 10_000;
 /// With fewer finished operations, there is no chart of latencies.
 const FEWEST_OPS_FOR_CHART: u64 = 20;
 

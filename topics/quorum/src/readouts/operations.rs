@@ -1,7 +1,7 @@
 //! The readouts about operations: how many were stale or succeeded, how long they took, how many
 //! messages they needed, and what the user's latest ones returned.
 
-use super::{WINDOW, readout, theory};
+use super::{readout, theory};
 use crate::naming::visible_versions;
 use crate::observer::event_texts::kind_text;
 use crate::types::{KeyId, Op, OpKind, Outcome, Value};
@@ -62,11 +62,10 @@ fn availability(world: &World) -> Readout {
 /// The median, the 99th and the 99.9th percentile; none before the first success. Only the median
 /// is listed, and its label quotes the other two.
 fn latencies(world: &World, kind: OpKind) -> Vec<Readout> {
-    let latencies = world.stats().latencies(kind);
-    if latencies.is_empty() {
+    let sorted = world.stats().sorted_latencies(kind);
+    if sorted.is_empty() {
         return Vec::new();
     }
-    let sorted = quantile::sorted_latest(latencies, WINDOW);
     // The list is not empty, so every quantile exists.
     let at_quantile = |p: f64| quantile::of_sorted(&sorted, p).unwrap_or(0);
     let median = at_quantile(0.5);
@@ -75,11 +74,10 @@ fn latencies(world: &World, kind: OpKind) -> Vec<Readout> {
 
     let label = {
         let noun = kind_text(kind);
-        let window = if latencies.len() > WINDOW { " of the latest 10,000" } else { "" };
         let level = world.level_text(kind);
         let p99 = milliseconds_number(p99);
         let p999 = milliseconds_number(p999);
-        format!("median {noun}{window} with {level}; 99th percentile {p99} ms, 99.9th {p999} ms")
+        format!("median {noun} with {level}; 99th percentile {p99} ms, 99.9th {p999} ms")
     };
     let [median_key, p99_key, p999_key] = match kind {
         OpKind::Read => ["read-median", "read-p99", "read-p999"],

@@ -12,9 +12,11 @@ const HINT_INTERVAL: Micros = 50 * MS;
 
 /// Why a node holds a hint.
 #[derive(Clone, Copy, PartialEq)]
-pub enum HolderRole {
-    /// It coordinated the write, and the owner was considered dead or did not acknowledge.
-    Coordinator,
+pub enum HintCause {
+    /// It coordinated the write, and considered the owner dead.
+    OwnerConsideredDead,
+    /// It coordinated the write, and the owner's acknowledgement had not come by the timeout.
+    NoAcknowledgement,
     /// It accepted the write in place of the owner, in a sloppy quorum.
     StandIn,
 }
@@ -28,10 +30,10 @@ impl Protocol {
         owner: NodeId,
         key: KeyId,
         versions: &Versions,
-        role: HolderRole,
+        cause: HintCause,
     ) {
         self.observer.count_hint();
-        let is_stand_in = role == HolderRole::StandIn;
+        let is_stand_in = cause == HintCause::StandIn;
         let Some(node) = self.node_mut(holder) else { return };
 
         let existing = node.hints.iter_mut().find(|hint| hint.owner == owner && hint.key == key);
@@ -44,7 +46,7 @@ impl Protocol {
         } else {
             let versions = versions.clone();
             node.hints.push(Hint { owner, key, versions, since: at, sent: None, is_stand_in });
-            self.log_hint(at, holder, owner, key, role);
+            self.log_hint(at, holder, owner, key, cause);
         }
 
         self.start_hint_timer(at, holder);

@@ -6,7 +6,7 @@
 mod anti_entropy;
 mod hints;
 
-pub use hints::HolderRole;
+pub use hints::HintCause;
 
 use crate::model::version;
 use crate::protocol::Protocol;
@@ -79,8 +79,8 @@ impl Replica<'_> {
 
     /// In a sloppy quorum, a node accepts a write in place of a dead replica.
     pub(crate) fn stand_in_for(&mut self, owner: NodeId, write: &Message) {
-        let role = HolderRole::StandIn;
-        self.cluster.keep_hint(self.now, self.node, owner, self.key, &write.versions, role);
+        let cause = HintCause::StandIn;
+        self.cluster.keep_hint(self.now, self.node, owner, self.key, &write.versions, cause);
         self.reply(MessageKind::Ack, Versions::default());
     }
 

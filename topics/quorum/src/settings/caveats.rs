@@ -1,11 +1,11 @@
 //! The warnings that the page shows beside a setting: if another setting limits it (such as W > N),
-//! or if the timeout is too short for the delays.
+//! if the simulator does, or if the timeout is too short for the delays.
 
 use super::{MAX_PLAIN_DELAY, MessageDelays, Setting, Settings};
 use crate::holding::slowest_write;
 use crate::model::level::Level;
 use explainer::SettingRules;
-use explainer::words::count;
+use explainer::words::{count, number};
 use sim::MS;
 
 const USUAL_REPLICAS_PER_DC: usize = 3;
@@ -19,6 +19,7 @@ pub fn caveats(settings: &Settings) -> Vec<(Setting, String)> {
         (Setting::ReadQuorum, quorum_above_n(settings, "read", settings.read_quorum)),
         (Setting::Replicas, few_replicas_per_dc(settings)),
         (Setting::Timeout, short_timeout(settings)),
+        (Setting::LoadDuration, shortened_load(settings)),
     ];
 
     let mut caveats = Vec::new();
@@ -68,7 +69,21 @@ fn few_coordinators(settings: &Settings) -> Option<String> {
         return None;
     }
     Some(format!(
-        "Vector clocks have {coordinators} counters here, so only that many nodes coordinate."
+        "The simulator’s vector clocks have {coordinators} counters, so only that many nodes \
+         coordinate. If those are out of reach, operations fail that another node could serve."
+    ))
+}
+
+fn shortened_load(settings: &Settings) -> Option<String> {
+    let duration = settings.capped_load_duration();
+    if settings.load == 0 || duration == settings.load_duration {
+        return None;
+    }
+    let duration_ms = number(duration.0);
+    let operations = number(settings.most_random_ops());
+    Some(format!(
+        "The simulator ends the load after {duration_ms} ms, at its limit of {operations} \
+         operations. All results cover only that time, and a later fault meets no traffic."
     ))
 }
 

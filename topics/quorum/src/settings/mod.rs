@@ -287,8 +287,8 @@ explainer::settings! {
         /// How many keys the clients read and write.
         #[setting("keys", "Number of keys", Kind::linear(1, 16))]
         keys: usize = 1,
-        /// How long the clients send random operations, in ms. They stop after 40,000 operations in
-        /// any case.
+        /// How long the clients send random operations, in ms. The simulator shortens a load of
+        /// more than 40,000 operations, or fewer with a long timeout, and says so.
         #[setting("span", "Duration of the load", Kind::log(200, 600_000))]
         load_duration: Millis = 1_000,
         /// The limit for the bounded staleness check, in ms: a read must see every write that was

@@ -13,6 +13,7 @@ use sim::{MS, Micros, digest, quantile};
 /// How many random operations each client does per second if the user's own run has none.
 const DEFAULT_LOAD: u64 = 100;
 const MIN_LOAD_DURATION: Millis = Millis(2_000);
+/// A longer load is cut to this, unless the user's actions need more.
 const MAX_LOAD_DURATION: Millis = Millis(5_000);
 /// How much time one step of the study simulates at most.
 const MAX_STEP_DURATION: Micros = 100 * MS;
@@ -32,8 +33,7 @@ impl Results {
     fn of(world: &World) -> Results {
         let stats = world.stats();
         let p99_ms = |kind: OpKind| {
-            let latencies = stats.latencies(kind);
-            let sorted = quantile::sorted_latest(latencies, latencies.len());
+            let sorted = stats.sorted_latencies(kind);
             quantile::of_sorted(&sorted, 0.99).map_or(f64::NAN, |p99| p99 as f64 / MS as f64)
         };
         Results {
@@ -177,7 +177,8 @@ fn settings_for_cells(run: &Run<World>) -> Settings {
     let last_action_ms = run.actions.last().map_or(0, |(at, _)| *at / MS);
     let past_last_action = Millis(last_action_ms + MIN_LOAD_DURATION.0 / 2);
     settings.load_duration =
-        settings.load_duration.max(past_last_action).clamp(MIN_LOAD_DURATION, MAX_LOAD_DURATION);
+        settings.load_duration.clamp(MIN_LOAD_DURATION, MAX_LOAD_DURATION).max(past_last_action);
+    settings.load_duration = settings.capped_load_duration();
     settings
 }
 
@@ -248,12 +249,19 @@ impl Study for Grid {
 
         let seconds = fixed(self.settings.load_duration.0 as f64 / 1_000.0, 1);
         let load = self.settings.load;
+        let load_ends = self.settings.load_duration.micros();
+        let misses_action = self.actions.last().is_some_and(|(at, _)| *at >= load_ends);
+        let limit = if misses_action {
+            ". The simulator’s limit ends it before your last action"
+        } else {
+            ""
+        };
         Chart {
             key: "grid",
             title: "The same run with every R and W".into(),
             note: format!(
                 "Each cell has the stale reads, the p99 latency (read / write) and the successful \
-                 operations. Each run lasts {seconds} s, at {load} operations/s per client"
+                 operations. Each run lasts {seconds} s, at {load} operations/s per client{limit}"
             ),
             plot: Plot::Grid { heads, cells: cells.collect() },
         }

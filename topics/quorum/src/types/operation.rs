@@ -130,6 +130,11 @@ pub struct Op {
     /// Whether the coordinator has crashed since it received the request. It then writes no hints
     /// at the timeout.
     pub is_forgotten: bool,
+    /// Whether the client stopped waiting before any answer came. `outcome` is then a timeout,
+    /// whatever the coordinator has decided.
+    pub has_client_given_up: bool,
+    /// Whether the coordinator has kept a hint of this write.
+    pub has_left_hint: bool,
     /// The operation's messages, in the order in which they were sent.
     pub messages: Vec<Message>,
     /// How many messages and timers of the operation are still scheduled.

@@ -8,7 +8,7 @@ use crate::import::{self, Data};
 use crate::model::level::Level;
 use crate::model::merkle::Diff;
 use crate::protocol::Protocol;
-use crate::replica::HolderRole;
+use crate::replica::HintCause;
 use crate::settings::MessageDelays;
 use crate::subjects;
 use crate::types::*;
@@ -57,15 +57,7 @@ impl Protocol {
         let clients = settings.clients;
         let clients_send = if clients == 1 { "client sends" } else { "clients send" };
         let rate = grouped(settings.total_load() as i64);
-        let mut text = format!(" {clients} {clients_send} {rate} operations/s in all.");
-
-        let duration = settings.capped_load_duration();
-        if duration < settings.load_duration {
-            let operations = grouped(settings.most_random_ops() as i64);
-            text +=
-                &format!(" The load ends after {} ms, with {operations} operations.", duration.0);
-        }
-        text
+        format!(" {clients} {clients_send} {rate} operations/s in all.")
     }
 
     pub(crate) fn log_hint(
@@ -74,7 +66,7 @@ impl Protocol {
         holder: NodeId,
         owner: NodeId,
         key: KeyId,
-        role: HolderRole,
+        cause: HintCause,
     ) {
         let subject = Some(subjects::node(holder));
         let holder = self.naming.node(holder);
@@ -82,14 +74,19 @@ impl Protocol {
         let value = self.naming.value_of(key);
 
         let head = format!("{holder} keeps a hint for {owner}.");
-        let delivery = format!("When {owner} is back, {holder} will send it {value}.");
-        let text = if role == HolderRole::StandIn {
-            format!("{holder} stands in for {owner}, so its answer counts. {delivery}")
-        } else if self.setup.write_level == Level::Any {
-            format!("{delivery} At the level ANY, a hint is enough.")
-        } else {
-            format!("{delivery} A hint does not count as an acknowledgement.")
+        let why = match cause {
+            HintCause::OwnerConsideredDead => format!("{holder} considers {owner} dead"),
+            HintCause::NoAcknowledgement => format!("No acknowledgement came for {owner} in time"),
+            HintCause::StandIn => format!("{holder} stands in for {owner}"),
         };
+        let effect = if cause == HintCause::StandIn {
+            "It acknowledges the write in that replica’s place."
+        } else if self.setup.write_level == Level::Any {
+            "At the level ANY, a hint is enough."
+        } else {
+            "A hint does not count as an acknowledgement."
+        };
+        let text = format!("{why}, so {holder} will try to send it {value} later. {effect}");
         self.log_capped(at, head, text, Tone::Plain, subject);
     }
 
@@ -118,7 +115,7 @@ impl Protocol {
         let owner_name = self.naming.node(owner);
         let key_name = self.naming.the_key(key);
 
-        let head = format!("{holder_name} hands its hint over to {owner_name}.");
+        let head = format!("{holder_name}’s hint reaches {owner_name}.");
         let text = if was_new {
             let versions = self.naming.versions(&self.readable_versions(owner, key));
             format!("{owner_name} now holds {versions} for {key_name}.")
@@ -161,7 +158,7 @@ impl Protocol {
     pub(crate) fn log_heard_again(&mut self, at: Micros, node: NodeId) {
         let name = self.naming.node(node);
         let head = format!("{name} is heard from again.");
-        let text = format!("All nodes consider {name} alive again and send it requests.");
+        let text = format!("No node considers {name} dead any more.");
         self.log_capped(at, head, text, Tone::Plain, Some(subjects::node(node)));
     }
 
@@ -181,7 +178,7 @@ impl Protocol {
 
         let sender = self.naming.node(from);
         let receiver = self.naming.node(to);
-        let head = format!("{sender} and {receiver} compare their Merkle trees.");
+        let head = format!("{receiver} compares {sender}’s Merkle tree with its own.");
         let text = if differing_keys.is_empty() {
             "The roots are equal, so nothing more is sent.".into()
         } else {

@@ -84,27 +84,29 @@ impl Protocol {
         }
 
         // Only the level ANY succeeds without an acknowledgement.
-        let coordinator = self.node(op.coordinator);
-        if coordinator.is_some_and(|node| node.hints.iter().any(|hint| hint.key == op.key)) {
-            let value = self.written_text(op.value);
+        let coordinator = self.naming.node(op.coordinator);
+        if op.has_left_hint {
             format!(
-                "Only a hint is stored, and no replica has {value} yet. The write took {took_ms} \
-                 ms."
+                "{coordinator} had no acknowledgement, but kept a hint, which is enough for ANY. \
+                 The write took {took_ms} ms."
             )
         } else {
-            "No replica has acknowledged it, and there is no hint. ANY reports success all the \
-             same."
-                .into()
+            format!(
+                "{coordinator} had no acknowledgement, and kept no hint. ANY reports success all \
+                 the same."
+            )
         }
     }
 
     fn explain_failure(&self, op: &Op, took_ms: &str) -> String {
-        let has_timed_out = op.outcome == Some(Outcome::Timeout);
-        let has_coordinator_decided = op.received.is_some() && op.decided.is_some();
+        if op.has_client_given_up {
+            let coordinator = self.naming.node(op.coordinator);
+            return format!(
+                "No answer has come from {coordinator}. The client waited {took_ms} ms."
+            );
+        }
 
-        let text = if has_timed_out && !has_coordinator_decided {
-            format!("{} has not answered for {took_ms} ms.", self.naming.node(op.coordinator))
-        } else if has_timed_out && op.kind == OpKind::Write {
+        let text = if op.outcome == Some(Outcome::Timeout) && op.kind == OpKind::Write {
             let answers = self.answers_text(op);
             let value = self.written_text(op.value);
             format!("The coordinator had only {answers}. A later read may still find {value}.")
@@ -112,8 +114,7 @@ impl Protocol {
             format!("The client waited {took_ms} ms.")
         };
 
-        if has_coordinator_decided
-            && self.setup.settings.has_named_level()
+        if self.setup.settings.has_named_level()
             && let Some(exception) = cassandra_exception(op)
         {
             return format!("{exception}. {text}");

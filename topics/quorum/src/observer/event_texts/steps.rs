@@ -46,11 +46,12 @@ impl Protocol {
     pub(crate) fn log_refused(&mut self, at: Micros, id: OpId, down: NodeId, next: Option<NodeId>) {
         let Some(op) = self.manual_op(id) else { return };
         let client = self.naming.client(op.client);
+        let home = self.client(op.client).map_or(down, |client| client.home);
 
         let head = format!("{} does not answer.", self.naming.node(down));
         let text = match next {
             None => format!("{client} can reach no other node."),
-            Some(next) if self.dc(next) == self.dc(down) => {
+            Some(next) if self.dc(next) == self.dc(home) => {
                 format!("{client} tries {} instead.", self.naming.node(next))
             }
             Some(next) => {
@@ -71,6 +72,7 @@ impl Protocol {
         let coordinator = self.naming.node(op.coordinator);
         let asked = op.asked.count_ones() as usize;
         let head = match op.kind {
+            OpKind::Write if asked == 0 => format!("{coordinator} has no replica to write to."),
             OpKind::Write => {
                 format!("{coordinator} sends {} to the replicas.", self.written_text(op.value))
             }
@@ -84,7 +86,9 @@ impl Protocol {
             Level::Count(_) => String::new(),
             named => format!(" ({})", named.name()),
         };
-        let mut text = if asked == usize::from(op.needed) {
+        let mut text = if op.decided.is_some() {
+            format!("{coordinator} has a hint, and so waits for no answer{level}.")
+        } else if asked == usize::from(op.needed) {
             format!("{coordinator} waits for every answer{level}.")
         } else {
             let needed = self.needed_text(op.kind, op.key, self.dc(op.coordinator));
@@ -132,6 +136,10 @@ impl Protocol {
         if op.decided.is_some() {
             let client = self.naming.client(op.client);
             format!("Too late to count: {coordinator} has already answered {client}.")
+        } else if op.is_forgotten {
+            format!("It does not count: {coordinator} has forgotten the read in its crash.")
+        } else if op.has_client_given_up {
+            format!("Too late to count: {} has given up.", self.naming.client(op.client))
         } else if !op.phase.accepts_replies() {
             format!("{coordinator} already has enough answers.")
         } else if level == Level::EachQuorum {
@@ -225,7 +233,7 @@ impl Protocol {
 
     fn explain_read_result(&self, read: &Op) -> String {
         if read.versions.len() > 1 {
-            return "Neither write knew of the other, so the client gets both versions.".into();
+            return "No version replaces another, so the client gets them all, as siblings.".into();
         }
         let describe = |reply: &Reply| {
             let replica = self.naming.node(reply.from);
@@ -242,7 +250,9 @@ impl Protocol {
         let coordinator = self.naming.node(op.coordinator);
         let answers = self.answers_text(op);
         let timeout_ms = self.setup.settings.timeout.0;
-        format!("{coordinator} has {answers} after {timeout_ms} ms.")
+        let has_only_digests = op.counted != 0 && op.counted_replies().all(|reply| reply.is_digest);
+        let digests = if has_only_digests { ", but only digests" } else { "" };
+        format!("{coordinator} has {answers} after {timeout_ms} ms{digests}.")
     }
 
     fn explain_refusal(&self, op: &Op) -> String {

@@ -179,7 +179,7 @@ pub(super) fn of_loss(shown: &Shown) -> Option<Note> {
 fn of_failure(shown: &Shown, op: &Op) -> Option<Note> {
     let (head, result) = match op.outcome? {
         Outcome::Ok => return None,
-        Outcome::Timeout if op.decided.is_none() => {
+        Outcome::Timeout if op.has_client_given_up => {
             ("The coordinator is silent,".into(), "times out")
         }
         Outcome::Timeout if op.repairing != 0 => {

@@ -45,7 +45,11 @@ const NO_OVERLAP: &str = "No replica is in both quorums,";
 pub(super) fn of_read(shown: &Shown, read: &Op) -> Note {
     let so_it_gets = || result_of_read(shown, "so", read);
     if read.versions.len() > 1 {
-        return Note::new("Neither write saw the other,".into(), so_it_gets());
+        let head = match read.versions.len() {
+            2 => "Neither write saw the other,",
+            _ => "No write saw the others,",
+        };
+        return Note::new(head.into(), so_it_gets());
     }
 
     let &Freshness { newest, stale, .. } = shown.world.freshness(read);
