@@ -122,8 +122,8 @@ impl Explainer for World {
              hang. For each request, the client tries the node first, and then asks the database. \
              Requests that the node was handling when it crashed are refused, too. If it had \
              already sent a write on to the database, the write may have happened.",
-            "Clients send requests at random times, whether or not earlier requests have ended. A \
-             client can have 1,000 open requests. Further requests fail at once.",
+            "Clients send requests at random times, whether or not earlier requests have ended. \
+             They have no limit of open requests.",
             "An operation of the database takes effect at its end: a write is committed then, and \
              a read sees the value of that moment. Reads of a replica use the same slots as other \
              operations, and differ only in that they see older values.",
@@ -181,6 +181,12 @@ impl Explainer for World {
                 what: "W-TinyLFU follows Caffeine 3.3, with an adaptive window and a longer \
                        memory in small caches",
                 touches: &["rule=tinylfu"],
+            },
+            Correction {
+                what: "the database’s load leaves out the idle end of a run, percentiles cover all \
+                       reads, and the simulator’s limits neither fail requests nor end the \
+                       traffic unannounced",
+                touches: &[],
             },
         ],
     };

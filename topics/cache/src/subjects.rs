@@ -253,7 +253,7 @@ impl World {
             Kind::Flushed => "flushed".into(),
             Kind::Refused => "refused".into(),
             Kind::Down => "down".into(),
-            Kind::Overloaded => "overloaded".into(),
+            Kind::Overloaded(_) => "overloaded".into(),
         }
     }
 

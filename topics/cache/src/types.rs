@@ -35,11 +35,6 @@ pub const NO_TOKEN: u32 = 0;
 /// The token of a `Refused` message if the node crashed while it was handling the request.
 pub const CRASHED_MIDWAY: u32 = 1;
 
-/// A duration in 32 bits, for records of which a run has many. It stops at about 71 minutes.
-pub(crate) fn short_duration(duration: Micros) -> u32 {
-    duration.min(Micros::from(u32::MAX)) as u32
-}
-
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum OpKind {
     Read,
@@ -98,8 +93,20 @@ pub enum MessageKind {
     Refused,
     /// The database is down.
     Down,
-    /// The database's queue is full, or the request has waited in it for too long.
-    Overloaded,
+    /// The request has not got its turn at the database.
+    Overloaded(Overload),
+}
+
+/// Why a request has not got its turn at the database.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Overload {
+    /// The database's queue was full.
+    QueueFull,
+    /// The request waited in the database's queue for longer than the timeout.
+    QueueTimeout,
+    /// Write-through: the write waited in the cache for longer than the timeout, behind earlier
+    /// writes of its key.
+    EarlierWrites,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -122,7 +129,7 @@ pub struct Message {
     /// Otherwise it is [`NO_TOKEN`] or [`CRASHED_MIDWAY`].
     pub token: u32,
     /// For a `Set` after a miss: how long it took to load the value, in µs.
-    pub load_time: u32,
+    pub load_time: Micros,
     /// For a `Flush` and its answer: the keys and versions of the dirty values.
     pub batch: Option<Rc<[(KeyId, Version)]>>,
 }
@@ -188,7 +195,7 @@ impl Message {
     }
 
     pub fn is_failure(&self) -> bool {
-        matches!(self.kind, MessageKind::Refused | MessageKind::Down | MessageKind::Overloaded)
+        matches!(self.kind, MessageKind::Refused | MessageKind::Down | MessageKind::Overloaded(_))
     }
 
     /// Whether the message carries a value of its key.
@@ -231,8 +238,8 @@ pub enum Outcome {
     Direct,
     /// A write that was acknowledged.
     Written,
-    /// The request failed: the database is down or overloaded, the cache crashed while handling it,
-    /// or the client has too many open requests.
+    /// The request failed: the database is down or overloaded, or the cache crashed while handling
+    /// it.
     Failed,
 }
 
@@ -261,6 +268,8 @@ pub struct Request {
     /// The request's result. For a read, the result is known as soon as the cache has looked up the
     /// key.
     pub outcome: Option<Outcome>,
+    /// The message that made the request fail.
+    pub error: Option<MessageKind>,
     /// The version that the request wrote or read. 0 until it is known.
     pub version: Version,
     pub freshness: Sealed<Freshness>,
@@ -336,7 +345,7 @@ pub struct Entry {
     pub expires: Option<Micros>,
     /// How long it took to load the entry's value, in µs. Early refresh uses this time to decide
     /// when to load the value again.
-    pub load_time: u32,
+    pub load_time: Micros,
     /// The size of the entry in bytes, or 1 if the cache's capacity is a number of entries.
     pub size: u32,
     pub usage: Sealed<Usage>,
@@ -456,7 +465,7 @@ pub struct Node {
     /// Write-back: values that the database does not have yet, oldest first. Includes values whose
     /// entry has left the cache (the flush buffer).
     pub dirty: Vec<Dirty>,
-    pub loads: Vec<Load>,
+    pub loads: VecDeque<Load>,
     pub leases: Vec<Lease>,
     pub pending_writes: Vec<PendingWrites>,
     pub tally: Sealed<Tally>,

@@ -37,7 +37,7 @@ fn each_chart_agrees_with_the_run() {
     for (&(time, p99), &(time_of_mean, mean)) in percentiles.points.iter().zip(&means.points) {
         assert_eq!(time, time_of_mean);
         assert!(p99 + 1e-9 >= mean, "{p99} is below {mean} at {time}");
-        assert!(p99 <= in_ms(f64::from(slowest)), "{p99} at {time}");
+        assert!(p99 <= in_ms(slowest as f64), "{p99} at {time}");
     }
 
     for chart in &charts {

@@ -570,13 +570,3 @@ proptest! {
         }
     }
 }
-
-#[test]
-fn write_back_says_that_its_workload_ends_early() {
-    for (query, is_cut) in
-        [("write=back&span=20000", true), ("write=back&span=10000", false), ("span=20000", false)]
-    {
-        let words = crate::runs::texts(&format!("cache?rate=20&{query}&t=30")).join(" ");
-        assert_eq!(words.contains("Write-back runs stop at 10"), is_cut, "{words}");
-    }
-}

@@ -3,9 +3,11 @@
 
 mod agree;
 mod answers;
+mod causes;
 mod invalidation;
 mod large_cache;
 mod laws;
+mod limits;
 mod one_source;
 mod own_names;
 mod steady_state;

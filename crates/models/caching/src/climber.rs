@@ -6,7 +6,7 @@
 
 /// Above this capacity, Caffeine steers by another method, which is not modelled. The window then
 /// keeps its size.
-const LARGEST_CAPACITY: u64 = 4_096;
+pub const LARGEST_ADAPTIVE_CAPACITY: u64 = 4_096;
 /// Up to this capacity, the window grows first, steps shrink more slowly, and samples lengthen as
 /// the steps shrink.
 const SMALL_CAPACITY: u64 = 512;
@@ -59,7 +59,7 @@ impl Climber {
     /// `sketch_period` is the number of requests after which the sketch ages, or 0 while there is
     /// no sketch.
     pub fn record(&mut self, lookup: Lookup, sketch_period: u32) -> Option<i64> {
-        if self.capacity > LARGEST_CAPACITY || sketch_period == 0 {
+        if self.capacity > LARGEST_ADAPTIVE_CAPACITY || sketch_period == 0 {
             return None;
         }
         self.requests += 1;

@@ -42,6 +42,7 @@ mod stack;
 pub mod trace;
 
 pub use bloom::Bloom;
+pub use climber::LARGEST_ADAPTIVE_CAPACITY;
 pub use intern::Interner;
 pub use lists::{Entry, Mark, PolicyList};
 pub use optimal::{NEVER, Optimal, next_uses};

@@ -7,8 +7,8 @@ mod buttons;
 
 use crate::latest_action::LatestAction;
 use crate::observer::{Count, LogLine};
-use crate::protocol::{Initiator, MAX_OPEN_REQUESTS, Protocol};
-use crate::settings::{Action, CapacityUnit, KeyPattern, MAX_CAPACITY, Setting};
+use crate::protocol::{Initiator, Protocol};
+use crate::settings::{Action, CapacityUnit, KeyPattern, MAX_CAPACITY, MAX_REQUESTS, Setting};
 use crate::subjects::{self, DB};
 use crate::types::*;
 use crate::world::World;
@@ -156,18 +156,6 @@ impl Protocol {
         })
     }
 
-    fn check_room_for_requests(&self, client: ClientId, requests: u32) -> Result<(), String> {
-        let open = self.client(client).map_or(0, |client| client.open_requests);
-        if open.saturating_add(requests) > MAX_OPEN_REQUESTS {
-            return Err(format!(
-                "{} cannot send more requests: it has {} open requests, and 1,000 is the limit",
-                self.naming.client(client),
-                grouped(open.into())
-            ));
-        }
-        Ok(())
-    }
-
     fn send_request(
         &mut self,
         at: Micros,
@@ -180,7 +168,6 @@ impl Protocol {
             OpKind::Read => self.readable_key_id(key_number)?,
             OpKind::Write => self.writable_key_id(key_number)?,
         };
-        self.check_room_for_requests(client, 1)?;
         self.make_request(at, client, kind, key, Initiator::User);
         Ok(())
     }
@@ -190,9 +177,12 @@ impl Protocol {
         if !(1..=MAX_BURST).contains(&reads) {
             return Err(format!("a burst must have from 1 to {MAX_BURST} reads"));
         }
-        let reads_per_client = reads.div_ceil(self.clients.len().max(1) as u32);
-        for client in 0..self.clients.len() as ClientId {
-            self.check_room_for_requests(client, reads_per_client)?;
+        let open: u32 = self.clients.iter().map(|client| client.open_requests).sum();
+        if u64::from(open + reads) > MAX_REQUESTS {
+            let limit = grouped(MAX_REQUESTS as i64);
+            return Err(format!(
+                "the simulator has room for {limit} open requests; wait until some have ended"
+            ));
         }
         self.start_burst(at, reads, key, Initiator::User);
         Ok(())
@@ -227,8 +217,7 @@ impl Protocol {
         }
 
         let entries_were = if removed == 1 { "entry was" } else { "entries were" };
-        let mut text =
-            format!("{removed} {entries_were} deleted, so every key has to be loaded again.");
+        let mut text = format!("{removed} {entries_were} deleted.");
         if self.dirty_count() > 0 {
             text += " Dirty values wait in the flush buffer.";
         }
@@ -252,7 +241,7 @@ impl Protocol {
         }
 
         let head = format!("{} expires", self.naming.key_capitalised(key));
-        let text = format!("You let the entry expire, {}.", self.after_expiry(key));
+        let text = "You have ended the entry’s life early.".into();
         self.log(at, LogLine::new(head, text).about(subjects::key(key)));
         Ok(())
     }
@@ -264,7 +253,7 @@ impl Protocol {
         self.loses_next_delete = true;
 
         let head = "The network will lose the next delete".into();
-        let text = "Its write will still be acknowledged, and nobody will try again.".into();
+        let text = "The writer will not notice, and nobody will try again.".into();
         self.log(at, LogLine::new(head, text).with_tone(Tone::Warn));
         Ok(())
     }
@@ -288,8 +277,9 @@ impl Protocol {
         self.pause(at, id, length);
 
         let head = format!("{name} is paused");
+        let total_ms = (time_left + length) / MS;
         let text = format!(
-            "The server does nothing for {length_ms} ms, as in a garbage collection. Messages to \
+            "The server does nothing for {total_ms} ms, as in a garbage collection. Messages to \
              it wait, and it does not notice that time passes."
         );
         self.log(at, LogLine::new(head, text).with_tone(Tone::Warn).about(subjects::client(id)));

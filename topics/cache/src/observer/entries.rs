@@ -1,6 +1,6 @@
 //! Observes the life of cache entries: when they are stored, read and evicted.
 
-use super::{Observer, Sealed};
+use super::{Observer, Sealed, StaleCause, StaleSource};
 use crate::model::EvictionReason;
 use crate::protocol::Protocol;
 use crate::types::*;
@@ -16,6 +16,7 @@ const KEPT_VICTIMS: usize = 6;
 pub struct Usage {
     /// `None` while the entry is up to date.
     pub stale_since: Option<Micros>,
+    pub stale_cause: Option<StaleCause>,
     /// When the entry was last read or written.
     pub last_used: Micros,
     /// The number of hits since the entry's value was stored.
@@ -67,9 +68,21 @@ impl Protocol {
         at: Micros,
         key: KeyId,
         version: Version,
+        origin: Origin,
     ) -> Sealed<Usage> {
-        let stale_since = if version < self.key_history(key).newest { Some(at) } else { None };
-        Sealed { inner: Usage { stale_since, last_used: at, hits: 0 } }
+        let mut usage = Usage { last_used: at, ..Usage::default() };
+        if version < self.key_history(key).newest {
+            let source = if origin == Origin::Write {
+                StaleSource::Write
+            } else if self.settings().replica_lag.is_zero() {
+                StaleSource::Load
+            } else {
+                StaleSource::Replica
+            };
+            usage.stale_since = Some(at);
+            usage.stale_cause = Some(StaleCause::StoredStale(source));
+        }
+        Sealed { inner: usage }
     }
 
     pub(crate) fn observe_stored(&mut self, at: Micros, id: NodeId, key: KeyId, entry: &Entry) {

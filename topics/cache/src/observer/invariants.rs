@@ -1,14 +1,12 @@
 //! The invariants of a run, with the first counterexample of each. A counterexample is a sentence
 //! with links to objects in the picture, such as `[the mug](key-1)`.
 
-use super::LogLine;
+use super::{LogLine, StaleCause};
 use crate::naming::Naming;
 use crate::protocol::Protocol;
-use crate::settings::WriteStrategy;
 use crate::subjects;
 use crate::types::*;
 use crate::wording::run_time;
-use crate::world::World;
 use draw::scene::Subject;
 use explainer::Tone;
 use explainer::words::number;
@@ -106,42 +104,22 @@ impl Protocol {
         if read.outcome == Some(Outcome::Hit)
             && let Some(node) = self.cache_for(read)
         {
-            let entry = self.entry_in(node, read.key).filter(|entry| entry.version == read.version);
-            if let Some(source) = entry.and_then(|entry| self.source_if_stored_stale(entry)) {
-                format!(", which {source} stored after that write")
-            } else if self.has_deleted_before_every_write() {
-                ", which a read stored between the delete and the write".into()
-            } else {
-                format!(", which was still in {}", self.naming.cache(node))
+            match read.freshness.inner.stale_hit {
+                Some(StaleCause::StoredStale(source)) => {
+                    format!(", which was stale already when {} stored it", source.words())
+                }
+                Some(StaleCause::StoredAfterDelete) => {
+                    ", which a read stored between a write’s delete and its commit".into()
+                }
+                _ => format!(", which was still in {}", self.naming.cache(node)),
             }
         } else if read.outcome == Some(Outcome::Shared) {
-            ", which another read had loaded".into()
+            ", after waiting for another load".into()
         } else if self.settings().replica_lag.is_zero() {
             ", because the database did not have that write".into()
         } else {
             " from a replica that did not have that write".into()
         }
-    }
-
-    /// What stored an entry, in words, if its value was already stale then.
-    fn source_if_stored_stale(&self, entry: &Entry) -> Option<&'static str> {
-        if entry.usage.inner.stale_since != Some(entry.stored_at) {
-            None
-        } else if entry.origin == Origin::Write {
-            Some("an earlier write")
-        } else if self.settings().replica_lag.is_zero() {
-            Some("an earlier load")
-        } else {
-            Some("a load from the replica")
-        }
-    }
-
-    /// Whether every write has first deleted the only copy, so that a stale entry must have been
-    /// stored since.
-    fn has_deleted_before_every_write(&self) -> bool {
-        self.settings().write == WriteStrategy::DeleteFirst
-            && !self.settings().is_local()
-            && self.observer.stats.lost_deletes == 0
     }
 
     /// Checks whether an entry that turned stale at `since` is still there. Called when the
@@ -195,7 +173,7 @@ impl Protocol {
         &mut self,
         at: Micros,
         key: KeyId,
-        other_loads: u16,
+        other_loads: u32,
         request: Option<RequestId>,
     ) {
         self.observer.violations.add_with(Invariant::SingleLoad, at, || {
@@ -250,16 +228,5 @@ impl Protocol {
                 ),
             }
         });
-    }
-}
-
-/// The same explanations for the picture. The protocol's rules cannot call them.
-impl World {
-    pub(crate) fn source_of_stale_store(&self, entry: &Entry) -> Option<&'static str> {
-        self.source_if_stored_stale(entry)
-    }
-
-    pub(crate) fn deletes_before_every_write(&self) -> bool {
-        self.has_deleted_before_every_write()
     }
 }

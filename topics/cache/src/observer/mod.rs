@@ -14,7 +14,7 @@ mod stats;
 pub use entries::{Tally, Usage};
 pub use event_log::LogLine;
 pub use invariants::Invariant;
-pub use staleness::{Freshness, KeyHistory};
+pub use staleness::{Freshness, KeyHistory, StaleCause, StaleSource};
 pub use stats::{Count, Sample, Stats};
 
 use crate::latest_action::LatestAction;
@@ -37,8 +37,6 @@ pub struct Observer {
     stats: Stats,
     /// The statistics since the latest sample.
     sample: Sample,
-    /// The latencies of successful reads since the latest sample.
-    sample_latencies: Vec<Micros>,
     /// The total busy time of all database slots up to `busy_counted_until`.
     busy_time: Micros,
     busy_counted_until: Micros,
@@ -63,7 +61,6 @@ impl Hash for Observer {
     fn hash<H: Hasher>(&self, state: &mut H) {
         self.stats.hash(state);
         self.sample.hash(state);
-        self.sample_latencies.hash(state);
         self.busy_time.hash(state);
         self.busy_counted_until.hash(state);
         self.violations.hash(state);

@@ -6,6 +6,7 @@
 
 use super::{Observer, Sealed};
 use crate::protocol::{Due, Protocol};
+use crate::settings::WriteStrategy;
 use crate::types::*;
 use explainer::impossible;
 use sim::Micros;
@@ -22,6 +23,37 @@ pub struct Freshness {
     pub own_write: Option<Version>,
     /// Whether the request is a read that returned an older version than `newest`.
     pub is_stale: bool,
+    /// If the request is a read that has hit a stale entry: why that entry was stale.
+    pub stale_hit: Option<StaleCause>,
+}
+
+/// Why an entry is stale. It is noted at the moment at which the entry turns stale.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum StaleCause {
+    /// The entry was in the cache when its key was written.
+    Written,
+    /// Under delete-first, a read stored the entry between a write's delete and its commit.
+    StoredAfterDelete,
+    /// The value was stale already when it was stored.
+    StoredStale(StaleSource),
+}
+
+/// What has brought a stale value to the cache.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum StaleSource {
+    Write,
+    Load,
+    Replica,
+}
+
+impl StaleSource {
+    pub fn words(self) -> &'static str {
+        match self {
+            StaleSource::Write => "an earlier write",
+            StaleSource::Load => "an earlier load",
+            StaleSource::Replica => "a load from the replica",
+        }
+    }
 }
 
 /// What has happened to a key, in the database and in all caches.
@@ -34,7 +66,7 @@ pub struct KeyHistory {
     pub acked: Version,
     pub acked_at: Micros,
     /// How many loads of the key into a cache are under way.
-    pub loads: u16,
+    pub loads: u32,
     /// The 1-based index of the key's latest change in `World::entry_changes`, or 0 if there is
     /// none.
     pub latest_entry_change: u32,
@@ -93,8 +125,19 @@ impl Protocol {
             newest_at: history.acked_at,
             own_write: self.client(client).and_then(|client| client.acknowledged_write(key)),
             is_stale: false,
+            stale_hit: None,
         };
         Sealed { inner: freshness }
+    }
+
+    /// Notes in a read why the entry that it has hit is stale, if it is. The entry may be gone by
+    /// the time that the read ends.
+    pub(crate) fn observe_hit(&mut self, read: RequestId, id: NodeId, key: KeyId) {
+        if let Some(cause) = self.entry_in(id, key).and_then(|entry| entry.usage.inner.stale_cause)
+            && let Some(read) = self.request_mut(read)
+        {
+            read.freshness.inner.stale_hit = Some(cause);
+        }
     }
 
     /// Counts, checks and logs a request that has succeeded.
@@ -178,10 +221,18 @@ impl Protocol {
     }
 
     fn mark_entry_stale(&mut self, at: Micros, id: NodeId, key: KeyId) {
+        // If this write's delete has reached the only copy, the entry was stored since.
+        let has_deleted_first = self.settings().write == WriteStrategy::DeleteFirst
+            && !self.settings().is_local()
+            && self.observer.stats.lost_deletes == 0;
+        let cause =
+            if has_deleted_first { StaleCause::StoredAfterDelete } else { StaleCause::Written };
+
         let Some(entry) = self.node_mut(id).and_then(|node| node.entry_mut(key)) else {
             return impossible!("the caller has found the entry");
         };
         entry.usage.inner.stale_since = Some(at);
+        entry.usage.inner.stale_cause = Some(cause);
         let version = entry.version;
         self.record_entry_change(at, id, key, EntryState::Stale(version));
         self.schedule_staleness_check(id, key, at);

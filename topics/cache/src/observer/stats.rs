@@ -4,8 +4,8 @@ use super::Observer;
 use crate::protocol::{Due, Protocol};
 use crate::types::*;
 use crate::world::World;
+use sim::Micros;
 use sim::cow_vec::CowVec;
-use sim::{Micros, quantile};
 
 /// Statistics for one sampling interval, which begins at the previous sample.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
@@ -19,8 +19,6 @@ pub struct Sample {
     pub failed_misses: u32,
     /// The sum of the latencies of the successful reads, in µs.
     pub read_time: u64,
-    /// The 99th percentile of these latencies, in µs. 0 if there were no reads.
-    pub p99: u32,
     /// The number of stale reads.
     pub stale: u32,
     /// The number of operations that the database has finished.
@@ -49,6 +47,8 @@ pub struct Stats {
     /// The number of failed reads that had missed in the cache before.
     pub failed_misses: u64,
     pub failed_writes: u64,
+    /// How many of the failed reads and writes did not get their turn at the database.
+    pub failed_from_overload: u64,
     /// The sum of the latencies of successful reads, in µs.
     pub read_time: u64,
     /// The sum of the latencies of successful writes, in µs.
@@ -59,11 +59,11 @@ pub struct Stats {
     /// count.
     pub miss_time: u64,
     /// The latencies of successful reads in µs, in the order in which they ended.
-    pub read_latency: CowVec<u32>,
+    pub read_latency: CowVec<Micros>,
     /// The latencies of hits in µs, in the order in which the hits ended.
-    pub hit_latency: CowVec<u32>,
+    pub hit_latency: CowVec<Micros>,
     /// The latencies of successful reads other than hits, in µs, in completion order.
-    pub miss_latency: CowVec<u32>,
+    pub miss_latency: CowVec<Micros>,
     /// The number of reads that belonged to a scan and asked the cache, including failed ones.
     pub scan_reads: u64,
     /// The number of reads that belonged to a scan and found their key in the cache.
@@ -196,7 +196,6 @@ impl Observer {
             self.sample.stale += 1;
         }
         self.sample.read_time += latency;
-        self.sample_latencies.push(latency);
     }
 
     /// Counts a read whose value has been out of date for the time `age`.
@@ -243,12 +242,12 @@ impl Stats {
 
     fn add_read_latency(&mut self, read: &Request, latency: Micros) {
         self.read_time += latency;
-        self.read_latency.push(short_duration(latency));
+        self.read_latency.push(latency);
         if read.outcome == Some(Outcome::Hit) {
             self.hit_time += latency;
-            self.hit_latency.push(short_duration(latency));
+            self.hit_latency.push(latency);
         } else {
-            self.miss_latency.push(short_duration(latency));
+            self.miss_latency.push(latency);
         }
         if read.outcome == Some(Outcome::Miss) {
             self.miss_time += latency;
@@ -289,24 +288,27 @@ impl Protocol {
                 self.observer.stats.scan_reads += 1;
             }
         }
+        if matches!(request.error, Some(MessageKind::Overloaded(_))) {
+            self.observer.stats.failed_from_overload += 1;
+        }
         self.observer.count_request(at, request);
     }
 
     /// Records that a load of a key has begun.
     pub(crate) fn count_load(&mut self, at: Micros, key: KeyId, request: Option<RequestId>) {
         let Some(history) = self.key_history_mut(key) else { return };
-        history.loads = history.loads.saturating_add(1);
+        history.loads += 1;
         let loads = history.loads;
 
         let stats = &mut self.observer.stats;
-        stats.peak_loads = stats.peak_loads.max(u32::from(loads));
+        stats.peak_loads = stats.peak_loads.max(loads);
         if loads > 1 {
             self.record_duplicate_load(at, key, loads - 1, request);
         }
     }
 
     /// Records that loads of a key have ended, or can no longer store their value.
-    pub(crate) fn uncount_loads(&mut self, key: KeyId, loads: u16) {
+    pub(crate) fn uncount_loads(&mut self, key: KeyId, loads: u32) {
         debug_assert!(self.key_history(key).loads >= loads, "each load is counted once");
         if loads > 0
             && let Some(history) = self.key_history_mut(key)
@@ -317,10 +319,8 @@ impl Protocol {
 
     /// Ends a sampling interval, and schedules the end of the next one.
     pub(crate) fn take_sample(&mut self, at: Micros) {
-        let latencies = quantile::sorted(&std::mem::take(&mut self.observer.sample_latencies));
         let sample = Sample {
             at,
-            p99: quantile::of_sorted(&latencies, 0.99).map_or(0, short_duration),
             queue: self.db.waiting.len() as u32,
             dirty: self.dirty_count(),
             ..std::mem::take(&mut self.observer.sample)

@@ -6,9 +6,10 @@
 use super::{Picture, sentences};
 use crate::naming::NOTE_LETTERS;
 use crate::settings::Action;
-use crate::types::{ClientId, EntryState, OpKind, Outcome, Phase, Request};
+use crate::types::{ClientId, EntryState, KeyId, MessageKind, OpKind, Outcome, Phase, Request};
 use crate::world::World;
 use explainer::words::{count, duration, number};
+use sim::Micros;
 
 /// The note about the shown action, if the action starts no request.
 pub fn fault(picture: &Picture) -> Option<String> {
@@ -25,7 +26,7 @@ pub fn fault(picture: &Picture) -> Option<String> {
             "The cache came back empty, so each key has to be loaded again.".into()
         }
         Action::Expire(key) => {
-            let since = world.after_expiry(key - 1);
+            let since = after_expiry(world, key - 1);
             let expired =
                 format!("{} expired, {since}.", world.naming.brief_key_capitalised(key - 1));
             sentences::stampede(picture, key - 1).unwrap_or(expired)
@@ -48,6 +49,20 @@ pub fn fault(picture: &Picture) -> Option<String> {
         Action::Shift => "The hot spot has shifted to other keys.".into(),
         _ => return None,
     })
+}
+
+/// The clause that follows “The entry expired”.
+fn after_expiry(world: &World, key: KeyId) -> &'static str {
+    let is_cached = world.entry(key).is_some();
+    if is_cached && world.settings().is_local() {
+        "but a server has a copy"
+    } else if is_cached {
+        "and is cached again"
+    } else if world.nodes.iter().any(|node| node.dirty(key).is_some()) {
+        "but reads still get its unsaved write"
+    } else {
+        "so its next read is a miss"
+    }
 }
 
 /// The progress or the result of several reads of one key.
@@ -96,9 +111,13 @@ pub fn result(world: &World, request: &Request) -> Option<String> {
 /// What a request is waiting for, or how it has ended.
 pub fn story(world: &World, request: &Request) -> String {
     let who = world.naming.client_within(request.client, NOTE_LETTERS);
-    if request.outcome == Some(Outcome::Failed) {
-        let cause = if world.db.up { "" } else { " The database is down." };
-        return format!("{who}’s request has failed.{cause}");
+    if let Some(error) = request.error {
+        let cause = match error {
+            MessageKind::Down => "The database was down.",
+            MessageKind::Refused => "The cache crashed.",
+            _ => "The database was too busy.",
+        };
+        return format!("{who}’s request has failed. {cause}");
     }
     match request.latency() {
         Some(latency) => finished(world, request, &who, &duration(latency)),
@@ -132,6 +151,12 @@ fn finished(world: &World, request: &Request, who: &str, took: &str) -> String {
         return format!("{who} waited {took} for {value}, and got the stale {version}.");
     }
 
+    if request.outcome == Some(Outcome::Hit)
+        && let Some(removal) = removal_of_entry(world, request, request.began)
+    {
+        return format!("{what} was a cache hit. Since then, it {removal}.");
+    }
+
     match request.outcome {
         Some(Outcome::Hit) if world.settings().is_local() => {
             format!("{what} was a hit in {who}’s local cache, with no network trip.")
@@ -140,6 +165,19 @@ fn finished(world: &World, request: &Request, who: &str, took: &str) -> String {
         Some(Outcome::Miss) => format!("{what} was a cache miss, so {who} waited {took}."),
         Some(Outcome::Direct) => format!("Without a cache, {who} waited {took} for {value}."),
         _ => format!("{who} waited {took} for {value}."),
+    }
+}
+
+/// How the entry that a request asks for has left its cache, if it has since that time and is not
+/// back.
+fn removal_of_entry(world: &World, request: &Request, since: Micros) -> Option<&'static str> {
+    let mut changes = world.entry_changes_of(request.key).take_while(|change| change.at >= since);
+    match changes.find(|change| Some(change.node) == world.cache_for(request))?.state {
+        EntryState::Evicted => Some("was evicted"),
+        EntryState::Expired => Some("has expired"),
+        EntryState::Deleted | EntryState::Emptied => Some("was deleted"),
+        EntryState::Lost => Some("was lost"),
+        EntryState::Stored(..) | EntryState::Clean(_) | EntryState::Stale(_) => None,
     }
 }
 
@@ -161,13 +199,7 @@ fn in_progress(world: &World, request: &Request, who: &str) -> String {
     }
     match request.outcome {
         Some(Outcome::Miss) => {
-            let mut changes = world.entry_changes_of(request.key);
-            let latest = changes.find(|change| Some(change.node) == world.cache_for(request));
-            let why = match latest.map(|change| change.state) {
-                Some(EntryState::Evicted) => "was evicted",
-                Some(EntryState::Expired) => "has expired",
-                _ => "was not cached",
-            };
+            let why = removal_of_entry(world, request, 0).unwrap_or("was not cached");
             let what = world.naming.brief_key_capitalised(request.key);
             format!("{what} {why}, so {who} waits for the database.")
         }

@@ -12,7 +12,7 @@ use super::sentences::{
 use super::{Extra, Picture, Shelved, pieces, road};
 use crate::model::Policy;
 use crate::settings::WriteStrategy;
-use crate::types::{KeyId, Outcome, Request};
+use crate::types::{KeyId, Origin, Outcome, Request};
 use crate::world::World;
 use draw::scene::Token;
 use sketch::sizes::{ICON, LINE_HEIGHT, MEDIUM};
@@ -226,6 +226,7 @@ fn chosen(sketch: &Sketch, picture: &Picture, shelved: &[Shelved]) -> Option<(St
             return None;
         }
         let how = match world.settings().write {
+            write if write.stores() && stored.origin != Origin::Write => "A read loaded the value",
             WriteStrategy::Through => "The write went through the cache",
             WriteStrategy::Back => "The flush has reached the database",
             WriteStrategy::Around => "The stale entry left, and a miss replaced it",

@@ -6,10 +6,10 @@
 use super::{Extra, Picture, RECENT_REQUESTS, Shelved, pieces};
 use crate::model::EvictionReason;
 use crate::naming::NOTE_LETTERS;
+use crate::observer::StaleCause;
 use crate::readouts::{CROWD, was_or_were};
 use crate::settings::{KeyPattern, WriteStrategy};
 use crate::types::{KeyId, NodeId, OpKind, Outcome, Request};
-use crate::wording::rounded_time;
 use crate::world::World;
 use explainer::words::{count, number};
 use sim::Micros;
@@ -35,7 +35,7 @@ pub fn trouble(picture: &Picture) -> Option<String> {
     {
         words
     } else if world.db.waiting.len() >= CROWD {
-        match world.failed_requests() {
+        match world.stats().failed_from_overload {
             0 if world.db.slowdown > 1 => {
                 format!("The database is {} times as slow, so a queue forms.", world.db.slowdown)
             }
@@ -80,7 +80,7 @@ fn shown_overlap(Picture { world, trips, .. }: &Picture) -> Option<String> {
 
 /// The note about many reads that wait for one key.
 pub fn stampede(Picture { world, recent, .. }: &Picture, key: KeyId) -> Option<String> {
-    let loads = usize::from(world.history(key).loads);
+    let loads = world.history(key).loads as usize;
     let wanting = recent
         .iter()
         .filter(|request| request.key == key && request.is_open() && request.kind == OpKind::Read)
@@ -125,7 +125,7 @@ pub fn two_prices(world: &World, key: KeyId) -> String {
     let is = world.naming.value_verb();
 
     // If the entry is not stale, it is newer than the database.
-    let Some(stale_since) = world.stale_since(entry) else {
+    let Some(cause) = world.usage(entry).stale_cause else {
         let flush = world.nodes.iter().find_map(|node| node.dirty(key)?.in_flight);
         return if flush.is_some_and(|flush| flush.version == entry.version) {
             format!("A flush is now saving {cached} for {name} in the database.")
@@ -139,10 +139,10 @@ pub fn two_prices(world: &World, key: KeyId) -> String {
         format!("{head} {is} {stored} now, but {owner}’s server still has {cached}.")
     } else if entry.expires.is_some() && world.settings().write == WriteStrategy::Around {
         format!("{head} {is} {stored} now. The cache says {cached} until its TTL runs out.")
-    } else if stale_since == entry.stored_at {
-        let who = world.source_of_stale_store(entry).unwrap_or_default();
+    } else if let StaleCause::StoredStale(source) = cause {
+        let who = source.words();
         format!("{head} has a newer {}, but {who} then stored {cached}.", world.naming.value_noun())
-    } else if world.deletes_before_every_write() {
+    } else if cause == StaleCause::StoredAfterDelete {
         format!("{head} {is} {stored} now. A read stored {cached} after the delete.")
     } else if world.settings().write.deletes() {
         format!("{head} {is} {stored} now. No delete has reached the cached {cached}.")
@@ -229,7 +229,9 @@ pub fn totals(world: &World) -> String {
     let stats = world.stats();
     let cost = if stats.lost_writes > 0 {
         format!("The crash lost {}", count(stats.lost_writes, "write"))
-    } else if world.failed_requests() > 0 && stats.refused_operations > 0 && world.db.since == 0 {
+    } else if stats.failed_from_overload > 0
+        && stats.failed_from_overload == world.failed_requests()
+    {
         format!("{} failed from overload", count(world.failed_requests(), "request"))
     } else if world.failed_requests() > 0 {
         format!("{} failed", count(world.failed_requests(), "request"))
@@ -239,11 +241,6 @@ pub fn totals(world: &World) -> String {
             return format!("{peak}, {rate}.");
         }
         peak
-    } else if world.settings().is_cut_short_by_write_back() {
-        format!(
-            "Write-back runs stop at {}",
-            rounded_time(world.settings().workload_length() as f64)
-        )
     } else {
         format!("The database had {}", count(stats.db_reads, "load"))
     };

@@ -17,8 +17,6 @@ use crate::types::*;
 use explainer::impossible;
 use sim::Micros;
 
-/// A client has at most this many open requests.
-pub const MAX_OPEN_REQUESTS: u32 = 1_000;
 /// After this many attempts to get a lease, a client loads the key without one.
 pub const MAX_LEASE_WAITS: u8 = 20;
 
@@ -37,10 +35,9 @@ impl Protocol {
         let freshness = self.freshness_at_start(client_id, key);
 
         let Some(client) = self.client_mut(client_id) else { return };
-        let is_overloaded = client.open_requests >= MAX_OPEN_REQUESTS;
         let is_paused = client.pause.is_some();
         client.open_requests += 1;
-        if is_paused && !is_overloaded {
+        if is_paused {
             client.inbox.push_back(Due::Begin(id));
         }
 
@@ -56,6 +53,7 @@ impl Protocol {
             ended: None,
             phase: Phase::Held,
             outcome: None,
+            error: None,
             version: 0,
             freshness,
             lease_waits: 0,
@@ -67,9 +65,7 @@ impl Protocol {
             self.observer.note_user_request(id);
         }
 
-        if is_overloaded {
-            self.fail(at, id, MessageKind::Overloaded);
-        } else if !is_paused {
+        if !is_paused {
             self.begin_request(at, id);
         } else if is_from_user {
             self.report_held(at, id);
@@ -119,7 +115,7 @@ impl Protocol {
             // From the database. A cache passes on the errors that it gets from there.
             Kind::Row => self.receive_row(at, &request, message.version),
             Kind::Committed => self.update_cache_after_commit(at, &request, message.version),
-            Kind::Down | Kind::Overloaded => {
+            Kind::Down | Kind::Overloaded(_) => {
                 if request.kind == OpKind::Write {
                     self.on_error(at, &request, message.kind);
                 } else if request.queried_at.is_some() {
@@ -175,6 +171,7 @@ impl Protocol {
         };
         request.ended = Some(at);
         request.phase = Phase::Done;
+        request.error = Some(error);
         let outcome_before = request.outcome.replace(Outcome::Failed);
         let request = request.clone();
 
@@ -198,7 +195,7 @@ impl Protocol {
             version: request.version,
             request: Some(id),
             token: if kind == MessageKind::Set { request.lease_token } else { NO_TOKEN },
-            load_time: short_duration(load_time),
+            load_time,
             ..Message::new(kind, Place::Client(request.client), to, request.key)
         };
         self.send(at, message);

@@ -9,9 +9,6 @@ use explainer::impossible;
 use sim::Micros;
 use std::rc::Rc;
 
-/// With random times, no operation takes longer than this many times the mean.
-const MAX_TIME_FACTOR: Micros = 10;
-
 impl Protocol {
     /// An operation arrives at the database and gets a slot, waits for one, or is refused.
     pub(super) fn database_receives(&mut self, at: Micros, message: &Rc<Message>) {
@@ -20,7 +17,11 @@ impl Protocol {
         }
         let has_free_slot = self.db.serving.len() < self.db.slots;
         if !has_free_slot && self.db.waiting.len() >= self.settings().queue_limit {
-            return self.refuse_operation(at, message, MessageKind::Overloaded);
+            return self.refuse_operation(
+                at,
+                message,
+                MessageKind::Overloaded(Overload::QueueFull),
+            );
         }
 
         let db = self.db_mut();
@@ -37,8 +38,7 @@ impl Protocol {
 
     /// Begins an operation in a free slot.
     fn begin_job(&mut self, at: Micros, job: Job) {
-        let longest = self.settings().operation_time.micros() * MAX_TIME_FACTOR;
-        let time = self.settings().database_time().sample(&mut self.random.database).min(longest);
+        let time = self.settings().database_time().sample(&mut self.random.database);
         let ends = at + time * Micros::from(self.db.slowdown);
 
         self.count_busy_time(at);
@@ -59,7 +59,8 @@ impl Protocol {
             && let Some(next) = self.db_mut().waiting.pop_front()
         {
             if at.saturating_sub(next.arrived) > self.settings().queue_timeout.micros() {
-                self.refuse_operation(at, &next.message, MessageKind::Overloaded);
+                let error = MessageKind::Overloaded(Overload::QueueTimeout);
+                self.refuse_operation(at, &next.message, error);
             } else {
                 self.begin_job(at, next);
             }

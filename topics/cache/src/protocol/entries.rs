@@ -72,7 +72,7 @@ impl Protocol {
         }
 
         let u = self.random.early_refresh.unit();
-        let head_start = -libm::log(u) * f64::from(entry.load_time) * beta.fraction();
+        let head_start = -libm::log(u) * entry.load_time as f64 * beta.fraction();
         at as f64 + head_start >= expires as f64
     }
 
@@ -137,9 +137,9 @@ impl Protocol {
             stored_at: at,
             origin,
             expires: self.draw_time_to_live().map(|ttl| at + ttl),
-            load_time: short_duration(load_time),
+            load_time,
             size,
-            usage: self.usage_of_new_entry(at, key, version),
+            usage: self.usage_of_new_entry(at, key, version, origin),
         };
         self.put_entry(at, id, key, entry);
         true
@@ -233,7 +233,7 @@ impl Protocol {
         if entry.stored_at == stored_at && entry.expires == Some(at) {
             self.remove_entry(at, id, key, EntryState::Expired);
             self.observer.count(Count::Expiry);
-            self.report_expired(at, key);
+            self.report_expired(at, id, key);
         }
     }
 

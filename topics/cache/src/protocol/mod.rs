@@ -28,8 +28,9 @@ mod workload;
 mod write_back;
 mod write_through;
 
-pub use clients::{MAX_LEASE_WAITS, MAX_OPEN_REQUESTS};
+pub use clients::MAX_LEASE_WAITS;
 pub use workload::{Initiator, requested_keys};
+pub use write_back::MAX_FLUSHES_PER_OPERATION;
 
 use crate::model::Cache;
 use crate::naming::Naming;
@@ -317,7 +318,7 @@ impl Protocol {
         self.request(id)
     }
 
-    fn request_mut(&mut self, id: RequestId) -> Option<&mut Request> {
+    pub(crate) fn request_mut(&mut self, id: RequestId) -> Option<&mut Request> {
         debug_assert!((id as usize) < self.requests.len(), "there is no request {id}");
         self.requests.get_mut(id as usize)
     }
@@ -374,7 +375,7 @@ fn new_node(cache: Cache, entries: CowVec<Option<Rc<Entry>>>) -> Node {
         entry_count: 0,
         used: 0,
         dirty: Vec::new(),
-        loads: Vec::new(),
+        loads: VecDeque::new(),
         leases: Vec::new(),
         pending_writes: Vec::new(),
         tally: Sealed::default(),

@@ -42,7 +42,7 @@ impl Protocol {
             Kind::Row => self.finish_load(at, id, message),
             Kind::Committed => self.on_committed_through(at, id, message),
             Kind::Flushed => self.on_flushed(at, id, message),
-            Kind::Down | Kind::Overloaded => {
+            Kind::Down | Kind::Overloaded(_) => {
                 // The error repeats the batch of a flush, and the token of a load.
                 if message.batch.is_some() {
                     self.retry_flush(at, id, message);
@@ -74,7 +74,7 @@ impl Protocol {
     fn receive_loaded_value(&mut self, at: Micros, id: NodeId, set: &Message) {
         if self.settings().loads == Loads::Lease && !self.redeem_lease(at, id, set) {
             self.observer.count(Count::RefusedSet);
-            self.report_set_refused(at, id, set.key, set.request);
+            self.report_set_refused(at, id, set);
         } else {
             self.on_set(at, id, set);
         }
@@ -125,6 +125,7 @@ impl Protocol {
         };
         let (outcome, value) = match self.look_up(at, id, get.key) {
             Lookup::Hit(version) => {
+                self.observe_hit(request, id, get.key);
                 // A read that had to wait for a lease gets what another read has loaded.
                 let has_waited = self.request(request).is_some_and(|read| read.lease_waits > 0);
                 (if has_waited { Outcome::Shared } else { Outcome::Hit }, Some(version))
@@ -182,7 +183,7 @@ impl Protocol {
     fn begin_load(&mut self, at: Micros, id: NodeId, key: KeyId, leader: Option<RequestId>) {
         let token = self.new_token();
         let Some(node) = self.node_mut(id) else { return };
-        node.loads.push(Load {
+        node.loads.push_back(Load {
             key,
             token,
             began: at,
@@ -200,10 +201,8 @@ impl Protocol {
     fn finish_load(&mut self, at: Micros, id: NodeId, answer: &Message) {
         let Some(node) = self.node_mut(id) else { return };
         // If the node has crashed since the load began, it no longer knows the load.
-        let Some(index) = node.loads.iter().position(|load| load.token == answer.token) else {
-            return;
-        };
-        let load = node.loads.remove(index);
+        let index = node.loads.iter().position(|load| load.token == answer.token);
+        let Some(load) = index.and_then(|index| node.loads.remove(index)) else { return };
         if !load.is_revoked {
             self.uncount_loads(load.key, 1);
         }
@@ -224,7 +223,7 @@ impl Protocol {
         let key = load.key;
         if load.is_revoked {
             self.observer.count(Count::RefusedSet);
-            self.report_set_refused(at, id, key, load.leader);
+            self.report_load_discarded(at, id, load);
             return;
         }
 
@@ -240,18 +239,20 @@ impl Protocol {
         let is_after_miss = leader.is_some_and(|read| read.outcome == Some(Outcome::Miss));
         let origin = if is_after_miss { Origin::Load } else { Origin::Refresh };
         let value = NewValue { key, version, origin, load_time: at.saturating_sub(load.began) };
-        self.store_and_report(at, id, value, load.leader);
+        self.store_and_report(at, id, value, Place::Node(id), load.leader);
     }
 
+    /// `by` is the client that has sent the value, or the node itself.
     pub(super) fn store_and_report(
         &mut self,
         at: Micros,
         id: NodeId,
         value: NewValue,
+        by: Place,
         request: Option<RequestId>,
     ) {
         if self.store(at, id, value) {
-            self.report_stored(at, id, value.key, value.version, request);
+            self.report_stored(at, id, value.key, by, request);
         }
     }
 
@@ -272,8 +273,8 @@ impl Protocol {
     pub(super) fn set_entry(&mut self, at: Micros, id: NodeId, set: &Message) {
         let Message { key, version, .. } = *set;
         let origin = self.origin_of(set);
-        let value = NewValue { key, version, origin, load_time: Micros::from(set.load_time) };
-        self.store_and_report(at, id, value, set.request);
+        let value = NewValue { key, version, origin, load_time: set.load_time };
+        self.store_and_report(at, id, value, set.from, set.request);
     }
 
     /// Stores a value that a client has written to the database, and confirms that.

@@ -9,7 +9,7 @@
 use super::setup::Setup;
 use super::{Due, Protocol};
 use crate::observer::Sealed;
-use crate::settings::{KeyPattern, MAX_REQUESTS, Settings, WrittenKeys};
+use crate::settings::{KeyPattern, Settings, WrittenKeys};
 use crate::types::*;
 use explainer::{Percent, impossible};
 use sim::random::{Stream, stream};
@@ -106,7 +106,6 @@ pub struct WorkloadState {
     pub next_client: u32,
     /// Whether the latest request belongs to a scan.
     pub(super) is_scanning: bool,
-    requests_made: u64,
 }
 
 impl WorkloadState {
@@ -202,7 +201,7 @@ impl Protocol {
 
     fn schedule_next_request(&mut self, now: Micros) {
         let rate = self.settings().rate;
-        if rate == 0 || self.workload.requests_made >= MAX_REQUESTS {
+        if rate == 0 {
             return;
         }
         // The gaps between Poisson arrivals have an exponential distribution.
@@ -236,7 +235,6 @@ impl Protocol {
 
         let client = self.random.clients.below(self.clients.len() as u32) as ClientId;
         let kind = if is_write { OpKind::Write } else { OpKind::Read };
-        self.workload.requests_made += 1;
         self.make_request(at, client, kind, key, Initiator::Workload);
         self.schedule_next_request(at);
     }
@@ -247,19 +245,13 @@ impl Protocol {
 
     /// Starts the workload's next burst, and schedules the one after it.
     pub(super) fn make_workload_burst(&mut self, at: Micros) {
-        let length = self.settings().workload_length();
-        if at >= length || self.workload.requests_made >= MAX_REQUESTS {
-            return;
-        }
-
         let reads = self.settings().burst_size;
         let key = self.draw_key();
         self.workload.is_scanning = false;
-        self.workload.requests_made += u64::from(reads);
         self.start_burst(at, reads, key, Initiator::Workload);
 
         let next = at + self.settings().burst_interval.micros();
-        if next < length {
+        if next < self.settings().workload_length() {
             self.queue.schedule(next, Due::Burst);
         }
     }
@@ -320,7 +312,7 @@ impl Protocol {
     /// Stores an entry for each key that an eviction policy has kept.
     fn store_warm_entries(&mut self) {
         let ttl = self.settings().time_to_live();
-        let load_time = short_duration(self.settings().load_time());
+        let load_time = self.settings().load_time();
         for key in 0..self.setup.keys {
             for id in self.holders(key) {
                 if !self.node(id).is_some_and(|node| node.cache.contains(key)) {

@@ -14,7 +14,7 @@ use sim::{Micros, trace};
 
 /// A busy database gets at most this many flushes in the time of one operation. More retries would
 /// be refused, too, and take too long to compute.
-const MAX_FLUSHES_PER_OPERATION: Micros = 500;
+pub const MAX_FLUSHES_PER_OPERATION: Micros = 500;
 
 /// The handlers.
 impl Protocol {
@@ -177,6 +177,7 @@ impl Protocol {
 
     /// The database has refused a flush, so its values will be sent again.
     pub(super) fn retry_flush(&mut self, at: Micros, id: NodeId, error: &Message) {
+        let mut is_still_dirty = false;
         for &(key, version) in error.flushed_values() {
             let Some(node) = self.node_mut(id) else { return };
             // After a crash, the node no longer has the value.
@@ -184,9 +185,12 @@ impl Protocol {
                 && let Some(flush) = dirty.in_flight.take()
             {
                 dirty.writes += flush.writes;
+                is_still_dirty = true;
             }
         }
-        self.report_flush_failed(at, id, error);
+        if is_still_dirty {
+            self.report_flush_failed(at, id, error);
+        }
         self.schedule_flush(at, id);
     }
 }

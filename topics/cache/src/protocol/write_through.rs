@@ -87,7 +87,7 @@ impl Protocol {
         self.revoke_leases(id, key);
         let load_time = self.settings().load_time();
         let value = NewValue { key, version, origin: Origin::Write, load_time };
-        self.store_and_report(at, id, value, request);
+        self.store_and_report(at, id, value, Place::Node(id), request);
     }
 }
 
@@ -137,7 +137,7 @@ impl Protocol {
             && self.has_timed_out(at, request)
         {
             self.pop_pending(id, key, request);
-            self.answer_client(at, id, request, Kind::Overloaded, 0);
+            self.answer_client(at, id, request, Kind::Overloaded(Overload::EarlierWrites), 0);
         }
     }
 

@@ -64,7 +64,7 @@ pub fn intervals(world: &World) -> Vec<Interval> {
 
         // Percentiles cannot be added up, so this one comes from the latencies themselves.
         let latencies = stats.read_latency.from(earlier_reads).take(sum.reads as usize);
-        let latencies: Vec<Micros> = latencies.map(|latency| Micros::from(*latency)).collect();
+        let latencies: Vec<Micros> = latencies.copied().collect();
         let p99 = quantile::of_sorted(&quantile::sorted(&latencies), 0.99);
         let start = intervals.last().map_or(0, |previous| previous.sum.at);
         intervals.push(Interval { sum, duration: sum.at.saturating_sub(start), p99 });

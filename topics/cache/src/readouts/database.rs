@@ -9,9 +9,6 @@ use explainer::Readout;
 use explainer::words::{count, number, percent_number};
 use sim::{MS, Micros, SECOND, decimal};
 
-/// A longer wait for a timer, after the last request, does not count towards the database's average
-/// load.
-const LONGEST_COUNTED_IDLE: Micros = 2 * SECOND;
 /// The most popular key, which the picture shows as a mug.
 const MUG: KeyId = 0;
 
@@ -19,10 +16,7 @@ impl World {
     pub(super) fn add_database_load(&self, readouts: &mut Vec<Readout>) {
         let stats = self.stats();
         let settings = self.settings();
-        let (until, period) = match self.start_of_long_idle() {
-            Some(idle_since) => (idle_since, "while requests came"),
-            None => (self.now, "since the start"),
-        };
+        let until = self.end_of_traffic();
         let seconds = until as f64 / SECOND as f64;
         let per_second = (until > 0).then(|| stats.db_operations as f64 / seconds);
         let utilisation = self.utilisation(until);
@@ -35,8 +29,8 @@ impl World {
         let predicted = per_second.unwrap_or(0.0) * mean_ms / 1_000.0 / self.db.slots.max(1) as f64;
 
         let mut label = format!(
-            "operations of the database, on average {period}; {busy}% of {slots} busy (rate × \
-             {time} ms predicts {predicted}%), and up to {queue} waited at once",
+            "operations of the database, on average while requests came; {busy}% of {slots} \
+             busy (rate × {time} ms predicts {predicted}%), and up to {queue} waited at once",
             busy = percent_number(utilisation.unwrap_or(0.0)),
             slots = count(self.db.slots, "slot"),
             time = decimal::fixed(mean_ms, 1),
@@ -50,13 +44,14 @@ impl World {
         readouts.push(percentage("busy", utilisation));
     }
 
-    /// When the last request ended, if the run has long been waiting only for a timer since.
-    fn start_of_long_idle(&self) -> Option<Micros> {
+    /// The present, or else when the last request ended. A run may go on after that, to wait for a
+    /// timer, which must not lower the database's average load.
+    fn end_of_traffic(&self) -> Micros {
+        if !self.db.serving.is_empty() {
+            return self.now;
+        }
         let last_arrival = self.messages().back().map_or(0, |message| message.arrives);
-        let idle_since = last_arrival.max(self.settings().workload_length());
-        let has_finished_work = self.stats().db_operations > 0 && self.db.serving.is_empty();
-        let is_long_ago = self.now > idle_since + LONGEST_COUNTED_IDLE;
-        (has_finished_work && is_long_ago).then_some(idle_since)
+        last_arrival.max(self.settings().workload_length()).min(self.now)
     }
 
     /// `None` without a Bloom filter.

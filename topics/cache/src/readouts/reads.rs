@@ -3,16 +3,11 @@
 use super::numbers::*;
 use crate::settings::{CapacityUnit, KeyPattern};
 use crate::types::OpKind;
-use crate::wording::rounded_time;
 use crate::world::World;
 use explainer::Readout;
 use explainer::words::{count, entries, milliseconds_number, number, percent_number};
 use sim::cow_vec::CowVec;
-use sim::{MS, decimal, quantile};
-
-/// How many recent reads the latency percentiles cover. This is enough for a 99th percentile, and
-/// sorting all reads would slow down every frame.
-const PERCENTILE_READS: usize = 10_000;
+use sim::{MS, Micros, decimal, quantile};
 
 /// Two estimates of the mean read latency in ms, from the hit ratio h.
 #[derive(Clone, Copy)]
@@ -88,10 +83,6 @@ impl World {
         label += &format!("; the database served {served}, and {evicted} {were} evicted");
 
         label += &limit_clause(settings.keys, self.setup.chosen.keys, "keys");
-        if settings.is_cut_short_by_write_back() {
-            let length = rounded_time(settings.workload_length() as f64);
-            label += &format!("; with write-back, the workload ends after {length}");
-        }
         label
     }
 
@@ -175,26 +166,25 @@ impl World {
     /// the gap between them.
     pub(super) fn add_read_percentiles(&self, readouts: &mut Vec<Readout>) {
         let stats = self.stats();
-        let sorted = |latencies: &CowVec<u32>| quantile::sorted_latest(latencies, PERCENTILE_READS);
+        let sorted = |latencies: &CowVec<Micros>| {
+            quantile::sorted(&latencies.iter().copied().collect::<Vec<_>>())
+        };
         let latencies = sorted(&stats.read_latency);
         let p99 = quantile::of_sorted(&latencies, 0.99);
         let p99_of_hits = quantile::of_sorted(&sorted(&stats.hit_latency), 0.99);
         let p99_of_others = quantile::of_sorted(&sorted(&stats.miss_latency), 0.99);
 
-        let latest = if stats.read_latency.len() > PERCENTILE_READS { "the latest " } else { "" };
         let reads = count(latencies.len(), "answered read");
         let label = if let (Some(hits), Some(others)) = (p99_of_hits, p99_of_others) {
             let hits = milliseconds_number(hits);
             let others = milliseconds_number(others);
             format!(
-                "99% of {latest}{reads} took at most this; for hits alone {hits} ms, for other \
+                "99% of {reads} took at most this; for hits alone {hits} ms, for other \
                  reads {others} ms"
             )
         } else if let Some(median) = quantile::of_sorted(&latencies, 0.5) {
             let median = milliseconds_number(median);
-            format!(
-                "99% of {latest}{reads} took at most this; half of them took at most {median} ms"
-            )
+            format!("99% of {reads} took at most this; half of them took at most {median} ms")
         } else {
             "99% of the reads take at most this".into()
         };

@@ -13,7 +13,8 @@ use serde::{Deserialize, Serialize};
 use sim::latency::Delay;
 use sim::{MS, Micros, SECOND};
 
-/// A workload has at most this many requests. A run with this many takes about a second to compute.
+/// A workload has about this many requests at most. A run keeps them all, and takes about a second
+/// to compute.
 pub const MAX_REQUESTS: u64 = 40_000;
 pub const MAX_CAPACITY: i64 = 4_000;
 const MAX_KEYS: i64 = 100_000_000;
@@ -21,9 +22,9 @@ pub const MAX_CRASH_MS: i64 = 10_000;
 /// A run that simulates each request has at most this many keys, and this many requests a second.
 const MAX_SIMULATED_KEYS: u32 = 4_000;
 const MAX_SIMULATED_RATE: u32 = 5_000;
-/// A write-back cache repeats its flushes for as long as the database is down, which would take too
-/// long to compute for a longer workload.
-const LONGEST_WRITE_BACK_WORKLOAD: Micros = 10 * SECOND;
+/// A write-back cache repeats its flushes for as long as the database is down. To limit that work,
+/// its workload lasts for at most this many write-back delays, of 10 ms or more each.
+const MAX_FLUSH_ROUNDS: u64 = 1_000;
 const MEGABYTE: u64 = 1_000_000;
 pub const MINUTE_MS: i64 = 60_000;
 const DAY_MS: i64 = (sim::time::MAX / MS) as i64;
@@ -237,7 +238,8 @@ explainer::settings! {
         /// How many clients send requests.
         #[setting("clients", "Clients", Kind::linear(1, 8))]
         clients: usize = 3,
-        /// How long the clients send requests. They stop early if they reach 40,000 requests.
+        /// How long the clients send requests. The simulator shortens a workload of more than
+        /// 40,000 requests, and says so.
         #[setting("span", "Length of the workload", Kind::log(100, DAY_MS))]
         duration: Millis = 1_000,
         /// How many keys exist in the database. Clients can also ask for an equal number of keys
@@ -433,18 +435,30 @@ impl Settings {
     }
 
     /// How long the clients send requests. It is shorter than `duration` if the run would take too
-    /// long to compute.
+    /// long to compute, and a caveat then says so. Nothing else ends a workload.
     pub fn workload_length(&self) -> Micros {
-        let has_workload = self.rate > 0 || !self.burst_interval.is_zero();
-        if self.is_steady || !has_workload {
+        if self.is_steady || !self.has_workload() {
             return 0;
         }
-
-        let simulated_rate = Micros::from(self.rate.clamp(1, MAX_SIMULATED_RATE));
-        let mut longest = MAX_REQUESTS * SECOND / simulated_rate;
+        let length = self.duration.micros().min(self.time_for_max_requests());
         if self.write_strategy() == WriteStrategy::Back {
-            longest = longest.min(LONGEST_WRITE_BACK_WORKLOAD);
+            length.min(MAX_FLUSH_ROUNDS * self.write_back_delay.micros().max(10 * MS))
+        } else {
+            length
         }
-        self.duration.micros().min(longest)
+    }
+
+    fn has_workload(&self) -> bool {
+        self.rate > 0 || !self.burst_interval.is_zero()
+    }
+
+    /// How long the random requests and the bursts together take to reach `MAX_REQUESTS`.
+    fn time_for_max_requests(&self) -> Micros {
+        // Rates are per hour, because bursts can bring less than one read a second.
+        const HOUR: Micros = 3_600 * SECOND;
+        let random = u64::from(self.rate.min(MAX_SIMULATED_RATE)) * HOUR / SECOND;
+        let in_bursts =
+            (u64::from(self.burst_size) * HOUR).checked_div(self.burst_interval.micros());
+        MAX_REQUESTS * HOUR / (random + in_bursts.unwrap_or(0)).max(1)
     }
 }

@@ -4,14 +4,15 @@
 //! The explainer has two modes: a simulated *run*, and the *steady state*, computed by formula.
 
 use super::{
-    CapacityUnit, Eviction, KeyPattern, LONGEST_WRITE_BACK_WORKLOAD, Loads, MAX_REQUESTS,
-    Placement, Product, ReadStrategy, ReportKind, Setting, Settings, Spread, WriteStrategy,
+    CapacityUnit, Eviction, KeyPattern, Loads, MAX_REQUESTS, Placement, Product, ReadStrategy,
+    ReportKind, Setting, Settings, Spread, WriteStrategy,
 };
-use crate::protocol::MAX_OPEN_REQUESTS;
+use crate::model::LARGEST_ADAPTIVE_CAPACITY;
+use crate::protocol::MAX_FLUSHES_PER_OPERATION;
 use crate::wording;
 use explainer::words::number;
 use explainer::{Assignment, RealDefaults, RealName, SettingRules};
-use sim::{Micros, SECOND};
+use sim::Micros;
 
 /// Every entry is fresh when a run begins, so a workload of fewer times to live than this has too
 /// few stale reads.
@@ -27,14 +28,6 @@ impl Settings {
     /// Whether the workload ends before an entry that it loads can expire.
     pub(crate) fn ends_before_expiry(&self) -> bool {
         self.is_shorter_than(self.ttl.micros())
-    }
-
-    /// Whether the workload ends early, at the limit for write-back.
-    pub(crate) fn is_cut_short_by_write_back(&self) -> bool {
-        let length = self.workload_length();
-        self.write_strategy() == WriteStrategy::Back
-            && length == LONGEST_WRITE_BACK_WORKLOAD
-            && length < self.duration.micros()
     }
 
     fn is_shorter_than(&self, time: Micros) -> bool {
@@ -127,11 +120,15 @@ impl Settings {
         }
     }
 
-    /// Warnings that a run is smaller or shorter than the user may expect.
-    fn add_caveats_about_limits(&self, caveats: &mut Vec<(Setting, String)>) {
+    /// Warnings that a run is smaller or shorter than the user has asked for.
+    fn add_caveats_about_size(&self, caveats: &mut Vec<(Setting, String)>) {
         let simulated = self.within_limits();
         let only = |limit: u32, what: &str| {
-            format!("A run has only {} {what}. The steady state has no such limit", number(limit))
+            let limit = number(limit);
+            format!(
+                "The simulator runs only {limit} {what}, so all results are for that number. The \
+                 steady state has no such limit"
+            )
         };
         if simulated.keys < self.keys {
             caveats.push((Setting::Keys, only(simulated.keys, "keys")));
@@ -142,13 +139,16 @@ impl Settings {
 
         let length = self.workload_length();
         let lasts = wording::rounded_time(length as f64);
-        if self.rate > 0 && length < self.duration.micros() {
-            let limit = if self.is_cut_short_by_write_back() {
-                "a run with write-back cannot be longer".into()
+        if self.has_workload() && length < self.duration.micros() {
+            let limit = if length == self.time_for_max_requests() {
+                format!("of {} requests", number(MAX_REQUESTS))
             } else {
-                format!("a run has at most {} requests", number(MAX_REQUESTS))
+                "for write-back".into()
             };
-            let why = format!("The workload ends after {lasts}, because {limit}");
+            let why = format!(
+                "The simulator ends the workload after {lasts}, at its limit {limit}. All \
+                 results cover only that time, and a later fault meets no traffic"
+            );
             caveats.push((Setting::Duration, why));
         }
         if self.is_short_for_ttl() {
@@ -159,16 +159,26 @@ impl Settings {
             );
             caveats.push((Setting::Ttl, why));
         }
+    }
 
-        // By Little's law, this many requests are open at once if all of them miss.
-        let open_requests = u64::from(simulated.rate) * self.miss_time().min(length) / SECOND;
-        if open_requests > self.clients as u64 * u64::from(MAX_OPEN_REQUESTS) {
+    /// Warnings that the simulator follows a simpler rule than the settings ask for.
+    fn add_caveats_about_shortcuts(&self, caveats: &mut Vec<(Setting, String)>) {
+        let shortest_retry = self.operation_time.micros() / MAX_FLUSHES_PER_OPERATION;
+        let writes_back = self.write_strategy() == WriteStrategy::Back;
+        if writes_back && self.write_back_delay.micros() < shortest_retry {
+            let delay = wording::rounded_time(shortest_retry as f64);
             let why = format!(
-                "A client can have {} open requests, and further ones fail. Loads this slow can \
-                 reach that limit, so add clients or lower the rate",
-                number(MAX_OPEN_REQUESTS)
+                "While the database has a queue, the simulator flushes only every {delay}. That \
+                 changes the numbers of flushes, refused operations and lost writes"
             );
-            caveats.push((Setting::OperationTime, why));
+            caveats.push((Setting::WriteBackDelay, why));
+        }
+
+        let is_tiny_lfu = self.has_cache() && self.eviction == Eviction::TinyLfu;
+        if is_tiny_lfu && self.node_capacity() > LARGEST_ADAPTIVE_CAPACITY {
+            let why = "Above 4,096 bytes, the simulator does not adapt W-TinyLFU’s window, so the \
+                       hit ratio can differ from Caffeine’s by several points";
+            caveats.push((Setting::Capacity, why.into()));
         }
     }
 
@@ -314,7 +324,8 @@ impl SettingRules for Settings {
     fn caveats(&self) -> Vec<(Setting, String)> {
         let mut caveats = Vec::new();
         if !self.is_steady {
-            self.add_caveats_about_limits(&mut caveats);
+            self.add_caveats_about_size(&mut caveats);
+            self.add_caveats_about_shortcuts(&mut caveats);
             self.add_caveats_about_strategies(&mut caveats);
         }
         caveats

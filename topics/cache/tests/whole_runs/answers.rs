@@ -87,7 +87,7 @@ fn a_note_says_why_a_request_waits_or_fails() {
         ("pause(1,60);2ms:read(1,1)", "Ann is paused"),
         ("burst(20,2);2ms:read(1,1)", "waits in the database’s queue"),
         ("crash(1);2ms:read(1,1)", "Without a cache"),
-        ("dbdown;2ms:read(1,1)", "failed. The database is down"),
+        ("dbdown;2ms:read(1,1)", "failed. The database was down"),
         ("dbdown;2ms:crash(1)", "no cache can answer"),
     ] {
         assert!(

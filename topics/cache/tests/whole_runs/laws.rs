@@ -115,7 +115,6 @@ fn assert_consistent(world: &World) {
             .filter(|request| request.client == id && request.is_open())
             .count();
         assert_eq!(client.open_requests as usize, open);
-        assert!(client.open_requests <= 1_001);
     }
 }
 

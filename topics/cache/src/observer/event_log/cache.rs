@@ -17,16 +17,20 @@ const MAX_LISTED_VALUES: usize = 6;
 
 impl Protocol {
     /// Reports that a value was stored, if the value is stale or the user's request has stored it.
+    /// `by` is the client that has sent it, or the node itself.
     pub(crate) fn report_stored(
         &mut self,
         at: Micros,
         id: NodeId,
         key: KeyId,
-        version: Version,
+        by: Place,
         request: Option<RequestId>,
     ) {
+        let Some(&Entry { version, .. }) = self.entry_in(id, key) else {
+            return impossible!("the entry has just been stored");
+        };
         let line = if version < self.key_history(key).newest {
-            self.stale_store_line(id, key, version, request)
+            self.stale_store_line(id, key, version, by)
         } else if self.is_user_request(request) {
             self.fresh_store_line(at, id, key, version)
         } else {
@@ -35,28 +39,19 @@ impl Protocol {
         self.log_for_request(at, request, line.about(subjects::key(key)));
     }
 
-    fn stale_store_line(
-        &self,
-        id: NodeId,
-        key: KeyId,
-        version: Version,
-        request: Option<RequestId>,
-    ) -> LogLine {
+    fn stale_store_line(&self, id: NodeId, key: KeyId, version: Version, by: Place) -> LogLine {
         let name = self.naming.key(key);
         let value = self.naming.value(key, version);
         let newest = self.naming.value(key, self.key_history(key).newest);
-        let head = match self.storing_client(request) {
-            Some(client) => {
-                format!(
-                    "{client} stores {value} for {name} in the cache, but {newest} is the newest"
-                )
-            }
-            None => {
-                let cache = self.naming.cache_capitalised(id);
-                format!("{cache} stores {value} for {name}, but {newest} is the newest")
-            }
+        let head = if let Place::Client(client) = by {
+            let client = self.naming.client(client);
+            let cache = self.naming.cache(id);
+            format!("{client} stores {value} for {name} in {cache}, but {newest} is the newest")
+        } else {
+            let cache = self.naming.cache_capitalised(id);
+            format!("{cache} stores {value} for {name}, but {newest} is the newest")
         };
-        let text = "Reads get the old value until the entry is deleted or expires.";
+        let text = "Reads get the old value for as long as this entry stays.";
         LogLine::new(head, text.into()).with_tone(Tone::Warn)
     }
 
@@ -70,41 +65,34 @@ impl Protocol {
         };
         let text = match self.entry_in(id, key).and_then(|entry| entry.expires) {
             Some(expires) => {
-                format!("The entry expires in {}.", run_time(expires.saturating_sub(at)))
+                format!("The entry’s time to live is {}.", run_time(expires.saturating_sub(at)))
             }
-            None => "The entry stays until it is deleted or evicted.".to_string(),
+            None => "The entry has no time to live.".to_string(),
         };
         LogLine::new(head, text)
     }
 
-    /// The name of the client that stores a request's value. `None` if the cache does that itself.
-    fn storing_client(&self, request: Option<RequestId>) -> Option<String> {
-        if self.settings().is_read_through() { None } else { self.client_name_of(request) }
+    /// A client's loaded value is not stored, because its lease is no longer valid.
+    pub(crate) fn report_set_refused(&mut self, at: Micros, id: NodeId, set: &Message) {
+        let Some(read) = set.request.and_then(|id| self.known_request(id)) else { return };
+        let cache = self.naming.cache_capitalised(id);
+        let client = self.naming.client(read.client);
+        let head = format!("{cache} refuses {client}’s value of {}", self.naming.key(set.key));
+        let text = if read.is_lease_revoked {
+            "A write of the key has revoked the lease, so the value may be stale."
+        } else {
+            "The lease has run out, or was lost in a crash, so the value may be stale."
+        };
+        self.log_for_request(at, set.request, LogLine::new(head, text.into()));
     }
 
-    /// A loaded value is not stored, because its lease is no longer valid.
-    pub(crate) fn report_set_refused(
-        &mut self,
-        at: Micros,
-        id: NodeId,
-        key: KeyId,
-        request: Option<RequestId>,
-    ) {
+    /// A node does not store what it has loaded itself, because the load was revoked.
+    pub(crate) fn report_load_discarded(&mut self, at: Micros, id: NodeId, load: &Load) {
         let cache = self.naming.cache_capitalised(id);
-        let name = self.naming.key(key);
-        let line = match self.storing_client(request) {
-            Some(client) => LogLine::new(
-                format!("{cache} refuses {client}’s value of {name}"),
-                "The key was written in the meantime, or the lease ran out, so the client’s value \
-                 may be stale."
-                    .into(),
-            ),
-            None => LogLine::new(
-                format!("{cache} does not store the loaded value of {name}"),
-                "The key was written during the load, so the loaded value may be stale.".into(),
-            ),
-        };
-        self.log_for_request(at, request, line);
+        let key = self.naming.key(load.key);
+        let head = format!("{cache} does not store the loaded value of {key}");
+        let text = "The cache learnt of a write during the load, so the value may be stale.";
+        self.log_for_request(at, load.leader, LogLine::new(head, text.into()));
     }
 
     /// The eviction policy has rejected a new value.
@@ -145,26 +133,13 @@ impl Protocol {
         self.log_workload(at, LogLine::new(head, text).about(subjects::key(victim.key)));
     }
 
-    /// The clause that follows “The entry expired”.
-    pub(crate) fn after_expiry(&self, key: KeyId) -> &'static str {
-        let is_cached = self.entry(key).is_some();
-        if is_cached && self.settings().is_local() {
-            "but a server has a copy"
-        } else if is_cached {
-            "and is cached again"
-        } else if self.nodes.iter().any(|node| node.dirty(key).is_some()) {
-            "but reads still get its unsaved write"
-        } else {
-            "so its next read is a miss"
-        }
-    }
-
-    pub(crate) fn report_expired(&mut self, at: Micros, key: KeyId) {
+    pub(crate) fn report_expired(&mut self, at: Micros, id: NodeId, key: KeyId) {
         if !self.is_workload_logged() {
             return;
         }
         let head = format!("{} expires", self.naming.key_capitalised(key));
-        let text = format!("The entry’s time to live is over, {}.", self.after_expiry(key));
+        let text =
+            format!("Its time to live is over, so {} drops the entry.", self.naming.cache(id));
         self.log_workload(at, LogLine::new(head, text).about(subjects::key(key)));
     }
 
@@ -197,7 +172,7 @@ impl Protocol {
         } else if self.settings().write_strategy() == WriteStrategy::DeleteFirst {
             format!("A client is about to write {key} to the database.")
         } else {
-            format!("A client has written {key}, so the next read of it is a miss.")
+            format!("A client has written {key} to the database.")
         };
         self.log_workload(at, LogLine::new(head, text).about(subjects::key(delete.key)));
     }
@@ -213,13 +188,10 @@ impl Protocol {
         let head = format!("{cache} accepts {}", self.value_for_key(write.key, write.version));
 
         let client = self.naming.client(write.client);
-        let dirty = match node.dirty.len() {
-            1 => "1 dirty value waits".to_string(),
-            values => format!("{values} dirty values wait"),
-        };
+        let dirty = count(node.dirty.len(), "dirty value");
         let text = format!(
-            "{client}’s write is acknowledged at once. The database does not have it yet: {dirty} \
-             for the next flush."
+            "{client}’s write is acknowledged at once, before the database has it. {cache} has \
+             {dirty} now."
         );
         self.log_for_request(at, Some(request), LogLine::new(head, text));
     }
@@ -237,7 +209,7 @@ impl Protocol {
             .map(|&(key, version)| self.value_for_key(key, version))
             .collect();
         let values = and_more(&listed, batch.len());
-        let text = format!("One operation of the database will write {values}.");
+        let text = format!("It asks the database to write {values} in one operation.");
         self.log_workload(at, LogLine::new(head, text).about(subjects::node(id)));
     }
 
@@ -285,10 +257,10 @@ impl Protocol {
             entries => format!("It loses its {} entries.", number(entries)),
         };
         if !node.dirty.is_empty() {
-            let dirty = number(node.dirty.len());
-            text += &format!(" The database does not have {dirty} of the written values yet.");
+            let dirty = count(node.dirty.len(), "dirty value");
+            text += &format!(" It had {dirty} that the database had not confirmed.");
         }
-        text += &format!(" Until {} is back, clients ask the database.", self.naming.cache(id));
+        text += " Until it is back, its requests go to the database.";
 
         let head = format!("{} crashes", self.naming.cache_capitalised(id));
         self.log(at, LogLine::new(head, text).with_tone(Tone::Bad).about(subjects::node(id)));
@@ -297,7 +269,7 @@ impl Protocol {
     pub(crate) fn report_restart(&mut self, at: Micros, id: NodeId) {
         let cache = self.naming.cache_capitalised(id);
         let head = format!("{cache} is back");
-        let text = format!("{cache} has no entries yet, so the next read of each key is a miss.");
+        let text = "It is empty, so a read misses until its key is stored again.".into();
         self.log(at, LogLine::new(head, text).with_tone(Tone::Warn).about(subjects::node(id)));
     }
 }

@@ -5,7 +5,7 @@ use crate::protocol::Protocol;
 use crate::subjects::DB;
 use crate::types::*;
 use explainer::Tone;
-use explainer::words::count;
+use explainer::words::{count, number};
 use sim::Micros;
 
 impl Protocol {
@@ -22,10 +22,8 @@ impl Protocol {
             Some(old) if self.settings().is_local() => {
                 format!("A local cache still has {old}, which is stale.")
             }
-            Some(old) => format!("The cache still has {old}, which is stale from now on."),
-            None if self.nodes.is_empty() => {
-                format!("Reads return {} from now on.", self.naming.value(key, version))
-            }
+            Some(old) => format!("The cache still has {old}, which is stale."),
+            None if self.nodes.is_empty() => "There is no cache to update.".into(),
             None => format!("The cache has no entry of {}.", self.naming.key(key)),
         };
         self.log_for_request(at, write.request, LogLine::new(head, text));
@@ -38,9 +36,8 @@ impl Protocol {
         }
         let values = flush.flushed_values().len();
         let database = self.naming.database_capitalised();
-        let head = format!("{database} has {}", count(values, "flushed value"));
-        let they_survive = if values == 1 { "It survives" } else { "They survive" };
-        let text = format!("{they_survive} a crash of the cache from now on.");
+        let head = format!("{database} finishes a flush of {}", count(values, "value"));
+        let text = "A crash of the cache can no longer lose the writes in this flush.".into();
         self.log_workload(at, LogLine::new(head, text).about(DB));
     }
 
@@ -51,22 +48,33 @@ impl Protocol {
         operation: &Message,
         error: MessageKind,
     ) {
+        let MessageKind::Overloaded(overload) = error else { return };
         let is_flush = operation.batch.is_some();
-        if error != MessageKind::Overloaded || is_flush || !self.is_logged(operation.request) {
+        if is_flush || !self.is_logged(operation.request) {
             return;
         }
         let database = self.naming.database_capitalised();
         let head = format!("{database} refuses a request for {}", self.naming.key(operation.key));
-
-        let waiting = match self.db.waiting.len() {
-            1 => "1 operation waits".to_string(),
-            operations => format!("{operations} operations wait"),
-        };
-        let text = format!(
-            "The queue is full, or this request has waited for too long. {waiting} for a slot now."
-        );
+        let text = self.overload_in_words(overload);
         let line = LogLine::new(head, text).with_tone(Tone::Bad).about(DB);
         self.log_for_request(at, operation.request, line);
+    }
+
+    pub(super) fn overload_in_words(&self, overload: Overload) -> String {
+        let timeout = number(self.settings().queue_timeout.0);
+        match overload {
+            Overload::QueueFull => {
+                let operations = count(self.settings().queue_limit, "operation");
+                format!("The database’s queue was full, with {operations}.")
+            }
+            Overload::QueueTimeout => {
+                format!("The request had waited in the database’s queue for over {timeout} ms.")
+            }
+            Overload::EarlierWrites => format!(
+                "The write was over {timeout} ms old when its turn came in the cache, which sends \
+                 the writes of a key one at a time."
+            ),
+        }
     }
 
     /// Call this before the outage, while the database still has its operations.

@@ -120,9 +120,4 @@ impl Protocol {
     fn is_logged(&self, request: Option<RequestId>) -> bool {
         self.is_workload_logged() || self.is_user_request(request)
     }
-
-    /// The name of the client that has made a request.
-    fn client_name_of(&self, request: Option<RequestId>) -> Option<String> {
-        Some(self.naming.client(self.request(request?)?.client))
-    }
 }

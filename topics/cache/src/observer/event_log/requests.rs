@@ -42,33 +42,38 @@ impl Protocol {
         if self.nodes.is_empty() {
             format!("There is no cache, so {client} asks the database.")
         } else if self.settings().bloom_bits_per_key > 0 {
-            format!("{client} checks the Bloom filter, and then asks {cache}.")
+            format!("{client} asks {cache}, unless the Bloom filter rules the key out.")
         } else {
             format!("{client} asks {cache}.")
         }
     }
 
+    /// The write's first step, and what its strategy intends. A fault may prevent the rest.
     fn route_of_write(&self, client: &str, cache: &str) -> String {
         match self.settings().write_strategy() {
             WriteStrategy::Around => "The write goes to the database only.".into(),
             WriteStrategy::Delete => format!(
-                "The write goes to the database first. Then {client} deletes the entry in {cache}."
+                "The write goes to the database first. If it commits, {client} tells {cache} to \
+                 delete the entry."
             ),
             WriteStrategy::DeleteFirst => format!(
-                "{client} deletes the entry in {cache} first. Then the write goes to the database."
+                "{client} first tells {cache} to delete the entry. Then the write goes to the \
+                 database."
             ),
             WriteStrategy::Set => format!(
-                "The write goes to the database first. Then {client} sets the entry in {cache}."
+                "The write goes to the database first. If it commits, {client} tells {cache} to \
+                 set the entry."
             ),
-            WriteStrategy::ChangeLog => "The write goes to the database. Then the change log \
-                                         tells the cache to delete the entry."
+            WriteStrategy::ChangeLog => "The write goes to the database. If it commits, the \
+                                         change log tells the cache to delete the entry."
                 .into(),
             WriteStrategy::Through => format!(
-                "The write goes to {cache}, which writes to the database before it acknowledges."
+                "The write goes to {cache}. With write-through, a cache writes to the database \
+                 before it acknowledges."
             ),
             WriteStrategy::Back => format!(
-                "The write goes to {cache}, which acknowledges at once and writes to the database \
-                 later."
+                "The write goes to {cache}. With write-back, a cache acknowledges at once, and \
+                 writes to the database later."
             ),
         }
     }
@@ -98,7 +103,7 @@ impl Protocol {
             )
         } else {
             let has_lease = request.lease_token != NO_TOKEN;
-            let lease = if has_lease { ", and has the lease for this key" } else { "" };
+            let lease = if has_lease { ", and was given the lease for this key" } else { "" };
             LogLine::new(
                 format!("{client} misses {key}"),
                 format!("{cache} did not have {key}. {loader} asks the database{lease}."),
@@ -122,7 +127,7 @@ impl Protocol {
             format!("The cache is already loading {key} in the background.")
         } else {
             format!(
-                "Another read has the lease and loads {key}. {client} will ask the cache again."
+                "Another read was given the lease for {key}. {client} will ask the cache again."
             )
         };
         self.log_for_request(at, Some(id), LogLine::new(format!("{client} waits for {key}"), text));
@@ -142,27 +147,19 @@ impl Protocol {
         let value = self.naming.value(request.key, request.version);
         let cache = self.naming.cache(node);
 
-        let line = if update == MessageKind::Delete {
-            LogLine::new(
-                format!("{client} deletes {key} from {cache}"),
-                format!(
-                    "The database now has {value}. If the cache has an entry of {key}, its value \
-                     is older."
-                ),
-            )
+        let head = if update == MessageKind::Delete {
+            format!("{client} tells {cache} to delete {key}")
         } else {
-            LogLine::new(
-                format!("{client} sets {key} to {value} in {cache}"),
-                format!("The database has {value}, and now the cache gets it, too."),
-            )
+            format!("{client} tells {cache} to set {key} to {value}")
         };
+        let line = LogLine::new(head, format!("The database has committed the write of {value}."));
         self.log_for_request(at, Some(id), line);
     }
 
     pub(crate) fn report_lost_delete(&mut self, at: Micros, key: KeyId, writer: Option<RequestId>) {
         let head = format!("The delete of {} is lost", self.naming.key(key));
         let text = format!(
-            "The cache does not learn of the write, so an entry of this key keeps its old {}.",
+            "The cache that it was meant for does not get it, and may keep an old {}.",
             self.naming.value_noun()
         );
         let line = LogLine::new(head, text).with_tone(Tone::Warn).about(subjects::key(key));
@@ -212,7 +209,7 @@ impl Protocol {
         let how = match request.outcome {
             Some(Outcome::Hit) => "A hit",
             Some(Outcome::Miss) => "A miss",
-            Some(Outcome::Shared) => "Another request had loaded the value",
+            Some(Outcome::Shared) => "After waiting for another load",
             Some(Outcome::Early) => "Loaded again before the entry expired",
             Some(Outcome::Filtered) => "The Bloom filter has no such key",
             Some(Outcome::Direct) => "Straight from the database",
@@ -229,22 +226,14 @@ impl Protocol {
         let operation = if request.kind == OpKind::Read { "read" } else { "write" };
         let head = format!("{client}’s {operation} of {} fails", self.naming.key(request.key));
 
-        let has_failed_at_once = request.began == at;
         let text = match error {
-            MessageKind::Down => "The database is down.",
-            MessageKind::Refused => {
-                "The cache crashed while it was handling the write. Nobody knows whether the \
-                 database got it."
-            }
-            MessageKind::Overloaded if has_failed_at_once => {
-                "The client already has 1,000 open requests, and more are not allowed."
-            }
-            _ => {
-                "The database is overloaded: its queue is full, or the request has waited for too \
-                 long."
-            }
+            MessageKind::Overloaded(overload) => self.overload_in_words(overload),
+            MessageKind::Refused => "The cache crashed while it was handling the write. Nobody \
+                                     knows whether the database got it."
+                .into(),
+            _ => "The database was down.".into(),
         };
-        let line = LogLine::new(head, text.into()).with_tone(Tone::Bad);
+        let line = LogLine::new(head, text).with_tone(Tone::Bad);
         self.log_for_request(at, Some(request.id), line);
     }
 }

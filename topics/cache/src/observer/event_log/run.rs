@@ -78,7 +78,7 @@ impl Protocol {
     pub(crate) fn report_hot_spot_shift(&mut self, at: Micros) {
         let (first, last) = self.hot_spot();
         let text = format!(
-            "80% of the requests go to {} to {} from now on.",
+            "It covers {} to {} from now on.",
             self.naming.key(first),
             self.naming.key(last)
         );
