@@ -91,7 +91,7 @@ public final class LoadedDeploy {
             lags.add(lag(admin));
         }
 
-        String link = "#/kafka?partitions=%d&consumers=%d&rate=%d&process=%dus&spread=0&keys=0&producers=1&brokers=1"
+        String link = "#/kafka?partitions=%d&consumers=%d&rate=%d&process=%dus&spread=0&size=16&keys=0&producers=1&brokers=1"
                 + "&copies=1&net=1&batch=500&every=%d&restart=%d&revoke=%d&span=%d&do=%ds:deploy";
         var outcome = new HashMap<String, Object>();
         outcome.put("link", link.formatted(

@@ -25,6 +25,10 @@ ONLY_VALUES = {
     "client": ("java", "this recorder runs only the Java client"),
     "work": ("inline", "the recorder's application has no worker thread"),
     "bad": ("0", "the recorder's application has no poison records"),
+    "partition-fetch": ("1048576", "the recorder leaves Kafka's fetch limits as they are"),
+    "fetch": ("52428800", "the recorder leaves Kafka's fetch limits as they are"),
+    "replica-fetch": ("1048576", "the recorder leaves Kafka's fetch limits as they are"),
+    "size": ("1024", "the recorder's records have one size"),
     "beside": ("off", "a script is one run, so record each of the three with its own link"),
 }
 

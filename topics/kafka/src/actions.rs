@@ -219,6 +219,8 @@ impl World {
     fn effect_of_slow_record(&self, consumer: &Consumer) -> &'static str {
         if self.producers_stopped().is_some() && self.unprocessed() == 0 {
             "But the producers have stopped, so no record will come: raise “Production time”."
+        } else if consumer.hangs.is_some() {
+            "But first, its hang has to end."
         } else if consumer.is_stuck_in_join(self.settings()) {
             "It is joining the group again, and sends no heartbeats until its next poll."
         } else if consumer.is_silent_at_work(self.settings(), self.cluster()) {
@@ -412,6 +414,8 @@ impl World {
             "They pause until the rate is raised.".to_string()
         } else if seconds_left == 0 {
             "But the production time is over, so they make no more records.".to_string()
+        } else if self.deploy.is_under_way() {
+            "They go on during the deploy.".to_string()
         } else {
             format!("They go on for {} more seconds.", grouped(seconds_left as i64))
         };

@@ -8,8 +8,7 @@ use crate::deploy::Deploy;
 use crate::model::{Assignor, Protocol};
 use crate::pasted_group::Data;
 use crate::settings::{AssignorChoice, Settings, SideBySide};
-use crate::world::World;
-use explainer::Simulation;
+use crate::world::{Memory, Setup, World};
 use sim::{Micros, SECOND};
 
 /// The longest time for which three deploys go on, so that all can finish.
@@ -157,7 +156,8 @@ impl World {
         let others = self.variants().iter().filter(|variant| !variant.matches(self.settings()));
         let new_run = |variant: &Variant| {
             let settings = variant.applied_to(self.settings());
-            World::named(&settings, self.setup.seed, data, &self.setup.names)
+            let Setup { seed, names, .. } = &*self.setup;
+            World::without_compared_runs(&settings, *seed, data, names, Memory::Shared)
         };
         others.map(new_run).collect()
     }

@@ -3,14 +3,18 @@
 //!
 //! A *rolling* deploy stops a consumer and starts it again. A *surge* deploy first starts a new
 //! consumer, and then stops the old one.
+//!
+//! Nobody knows beforehand how long a deploy takes, so it keeps the producers running until it is
+//! done.
 
 use crate::subjects;
 use crate::system::MAX_CONSUMERS;
 use crate::system::consumer::{Consumer, ConsumerMessage};
 use crate::system::network::{Alarm, Message};
+use crate::system::producer::ProducerMessage;
 use crate::system::report::Report;
 use crate::types::{ConsumerId, Phase};
-use crate::wording::{length, secs};
+use crate::wording::{length, partition_seconds, secs};
 use crate::world::World;
 use explainer::words::count;
 use explainer::{Seconds, Tone};
@@ -21,6 +25,8 @@ use std::collections::VecDeque;
 const STABLE_TIME: Micros = SECOND;
 /// The time between two calls of `continue_deploy`.
 const CHECK_INTERVAL: Micros = 100 * MS;
+/// How long the producers go on for a deploy that is later than expected, and may be stuck.
+const TRAFFIC_RESERVE: Micros = 120 * SECOND;
 
 /// The state of the latest deploy. The default stands for a run without one.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -62,6 +68,15 @@ impl Deploy {
         let being_replaced = if self.current.is_some() { 1 } else { 0 };
         let replaced = self.size.saturating_sub(self.waiting.len() as u32 + being_replaced);
         Some(format!("{replaced} of {}", self.size))
+    }
+
+    /// When the deploy will end, if the current consumer and the waiting ones each take as long as
+    /// the earlier ones did, and at least the `start_up_time`.
+    fn expected_end(&self, now: Micros, start_up_time: Micros) -> Micros {
+        let remaining = self.waiting.len() as u64 + 1;
+        let replaced = u64::from(self.size) - remaining;
+        let each = (now - self.began) / replaced.max(1);
+        now + remaining * each.max(start_up_time)
     }
 
     /// The consumer that has to become a member before the current stage is done, if any.
@@ -179,6 +194,7 @@ impl World {
 
         let Some(next) = self.deploy.waiting.pop_front() else { return self.finish_deploy(now) };
         let start_up_time = self.settings().restart_time.micros();
+        self.stop_producers_at(self.deploy.expected_end(now, start_up_time) + TRAFFIC_RESERVE);
         if self.settings().surge {
             let ready_at = now + start_up_time;
             self.deploy.current = Some((next, Stage::Booting(ready_at)));
@@ -192,6 +208,10 @@ impl World {
                 self.inject(Message::Consumer(next, restart));
             }
         }
+    }
+
+    fn stop_producers_at(&mut self, time: Micros) {
+        self.inject(Message::Producers(ProducerMessage::StopAt(time)));
     }
 
     /// Adds the event that says that it is this consumer's turn.
@@ -220,13 +240,14 @@ impl World {
     fn finish_deploy(&mut self, now: Micros) {
         self.deploy.current = None;
         self.deploy.ended = Some(now);
+        self.stop_producers_at(now);
 
         let began = self.deploy.began;
         let duration = secs(now - began);
         let rebalances = count(self.observer.rebalances_since(began), "rebalance");
         let pauses = self.pauses(began, now);
         let longest = length(pauses.longest);
-        let total = length(pauses.total);
+        let total = partition_seconds(pauses.total);
         let head = format!("The {} is done", self.deploy_name().to_ascii_lowercase());
         let text = format!(
             "It took {duration} and caused {rebalances}. Its longest pause of a partition was \

@@ -116,10 +116,13 @@ impl Explainer for World {
              milliseconds take tens or hundreds.",
             "Producers send each record by itself, and not in batches (linger.ms is 0 here; Kafka \
              4’s default is 5 ms).",
-            "Producers stop after the production time. The run goes on without traffic.",
+            "Producers stop after the production time, or after a deploy that is then under way. \
+             The run goes on without traffic.",
             "In a large run, one entry of a log stands for many records, which arrive together. \
-             Lag, repeats and losses can then be off by one entry for each partition. The size of \
-             a fetch sets no limit there, and neither does the network’s bandwidth.",
+             Lag, repeats and losses can then be off by one entry for each partition, and a close \
+             race can end the other way.",
+            "All records have the same size. Bandwidth sets no limit, and neither does \
+             replica.fetch.response.max.bytes.",
             "Repeats and skips are not counted for the records of a pasted backlog.",
             "Consumers fetch only from leaders, and never from a closer replica.",
             "A commit is kept by the coordinator at once; in Kafka it is a record of \
@@ -186,6 +189,19 @@ impl Explainer for World {
                 // No other link has reached that limit.
                 touches: &["rate>600", "rate>60&span>60", "span>600"],
             },
+            Correction {
+                what: "large runs have the fetch limits, polls and delays of small ones",
+                // No plain number exceeds the limit of `process`, but `50us` and `0.05` match.
+                touches: &[
+                    "rate>600",
+                    "rate>60&span>60",
+                    "span>600",
+                    "entry",
+                    "own-group",
+                    "process>3600000",
+                ],
+            },
+            Correction { what: "producers go on until a deploy is done", touches: &["deploy"] },
         ],
     };
     const DIAGRAM: Option<&'static dyn Diagram<Self>> = Some(&picture::timeline::Timeline);

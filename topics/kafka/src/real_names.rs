@@ -24,6 +24,10 @@ pub fn all() -> Vec<RealName> {
         RealName::new(Setting::Idempotent, "enable.idempotence"),
         RealName::new(Setting::UncleanElection, "unclean.leader.election.enable"),
         RealName::new(Setting::MaxPollRecords, "max.poll.records"),
+        RealName::new(Setting::PartitionFetchBytes, "max.partition.fetch.bytes"),
+        RealName::new(Setting::FetchBytes, "fetch.max.bytes"),
+        RealName::new(Setting::ReplicaFetchBytes, "replica.fetch.max.bytes")
+            .needing(Setting::ReplicationFactor.to(3)),
         RealName::new(Setting::CommitInterval, "auto.commit.interval.ms"),
         RealName::new(Setting::SessionTimeout, "session.timeout.ms"),
         RealName::new(Setting::SessionTimeout, "group.consumer.session.timeout.ms")

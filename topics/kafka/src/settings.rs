@@ -17,6 +17,8 @@ use sim::Micros;
 
 /// The highest number of records per second.
 pub const MAX_RATE: u32 = 2_000_000;
+const MIB: u32 = 1 << 20;
+const FETCH_BYTES: Kind = Kind::log(1 << 10, 1 << 30).with_unit("bytes");
 
 /// The user's actions. They identify consumers and brokers by 1-based number, and topics by name.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -124,7 +126,7 @@ explainer::settings! {
         #[setting("topics", "Topics", Kind::linear(1, 50))]
         topics: usize = 1,
         /// How many different keys the records have. With 0, records have no keys, and a producer
-        /// sends 16 of them to one partition before it picks another.
+        /// sends 16 KiB of them to one partition before it picks another.
         #[setting("keys", "Different keys", Kind::linear(0, 1_000))]
         keys: u32 = 8,
         /// The percentage of records that share one popular key, and so go to the same partition of
@@ -214,7 +216,7 @@ explainer::settings! {
         /// without a heartbeat. Kafka’s default: 9 s (9000 ms).
         #[setting("detect", "Broker session timeout", Kind::linear(1, 60))]
         broker_session_timeout: Seconds = 9,
-        /// How long producers append records.
+        /// How long producers append records. They go on for longer if a deploy is under way.
         #[setting("span", "Production time", Kind::log(5, 3_600))]
         production_time: Seconds = 60,
         /// How often clients refresh their metadata to discover new partitions. Kafka’s default:
@@ -250,6 +252,21 @@ explainer::settings! {
         /// least number. Raise it in a small run to see how far that changes the results.
         #[setting("entry", "Records per log entry", Kind::log(1, 10_000))]
         least_entry_size: u32 = 1,
+        /// How large a record is in the log, after compression. It decides how many records fit
+        /// into a fetch.
+        #[setting("size", "Record size", Kind::log(10, MIB as i64).with_unit("bytes"))]
+        record_bytes: u32 = 1_024,
+        /// How much of one partition a consumer gets in one fetch, which takes a round trip.
+        /// Kafka’s default: 1 MiB.
+        #[setting("partition-fetch", "Fetch limit for a partition", FETCH_BYTES)]
+        partition_fetch_bytes: u32 = MIB,
+        /// How much a consumer gets from one broker in one fetch. Kafka’s default: 50 MiB. Above
+        /// 55 MiB, you must also raise the broker’s setting of the same name.
+        #[setting("fetch", "Fetch limit for all partitions", FETCH_BYTES)]
+        fetch_bytes: u32 = 50 * MIB,
+        /// How much of one partition a follower replica gets in one fetch. Kafka’s default: 1 MiB.
+        #[setting("replica-fetch", "Fetch limit of followers", FETCH_BYTES)]
+        replica_fetch_bytes: u32 = MIB,
     }
 }
 
@@ -290,6 +307,10 @@ impl SettingRules for Settings {
         Setting::ClientIds,
         Setting::CommitsOnRevocation,
         Setting::LeastEntrySize,
+        Setting::RecordBytes,
+        Setting::PartitionFetchBytes,
+        Setting::FetchBytes,
+        Setting::ReplicaFetchBytes,
     ];
 
     fn versus() -> Vec<Assignment> {
@@ -302,7 +323,7 @@ impl SettingRules for Settings {
             Setting::SecondReset => self.second_group_start().is_some(),
             Setting::SecondGroupDelay => self.side_by_side == SideBySide::Off,
             Setting::HotKeyShare | Setting::SpreadsKeysEvenly => self.keys > 0,
-            Setting::MinInSync => self.replication_factor > 1,
+            Setting::MinInSync | Setting::ReplicaFetchBytes => self.replication_factor > 1,
             Setting::Idempotent => self.acks == Acks::All,
             Setting::CommitsOnRevocation => {
                 matches!(self.commit, Commit::Auto | Commit::AfterBatch | Commit::Periodic)
@@ -318,6 +339,10 @@ impl SettingRules for Settings {
     /// With shared client ids, random member ids decide the assignment, so it varies with the seed.
     fn is_one_sample(&self) -> bool {
         self.client_ids == ClientIds::Shared && !self.static_membership
+    }
+
+    fn limit(&self, setting: Setting) -> Option<i64> {
+        if setting == Setting::Partitions { Some(self.most_partitions().into()) } else { None }
     }
 
     fn real_names() -> Vec<RealName> {
@@ -354,6 +379,7 @@ impl SettingRules for Settings {
             Setting::InitialGroup,
             Setting::SideBySide,
             Setting::LeastEntrySize,
+            Setting::RecordBytes,
         ])
     }
 

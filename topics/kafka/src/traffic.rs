@@ -6,6 +6,7 @@
 
 use crate::settings::{Setting, Settings};
 use crate::world::World;
+use explainer::SettingRules;
 use explainer::words::{count, duration, number, quantity};
 use sim::{MS, Micros, SECOND};
 
@@ -85,7 +86,7 @@ impl Settings {
 
     /// Warnings about the load, each with the setting beside which the page shows it.
     pub(super) fn traffic_caveats(&self) -> Vec<(Setting, String)> {
-        let caveats = [self.poll_interval_caveat(), self.overload_caveat()];
+        let caveats = [self.poll_interval_caveat(), self.overload_caveat(), self.fetch_caveat()];
         caveats.into_iter().flatten().collect()
     }
 
@@ -102,9 +103,35 @@ impl Settings {
             return Some((Setting::MaxPollInterval, warning));
         }
         if self.uses_kip_848() && self.exceeds_poll_interval(2 * self.full_batch_time()) {
-            let warning = "With KIP-848 and a backlog, the Java client 4.3 restarts this timer \
-                           only at every second poll. Leave room for two full batches.";
+            let warning = "With KIP-848 and a backlog, Java clients 4.2.0 to 4.4.0 restart this \
+                           timer only at every second poll. Leave room for two full batches.";
             return Some((Setting::MaxPollInterval, warning.into()));
+        }
+        None
+    }
+
+    /// Warns if fetches cannot carry the records, even if all partitions get the same share.
+    fn fetch_caveat(&self) -> Option<(Setting, String)> {
+        let partitions = self.topics as u64 * u64::from(self.partitions_per_topic());
+        let connections = (self.consumers * self.brokers) as u64;
+        let limits = [
+            (Setting::PartitionFetchBytes, self.partition_fetch_bytes, partitions),
+            (Setting::FetchBytes, self.fetch_bytes, connections.min(partitions)),
+            (Setting::ReplicaFetchBytes, self.replica_fetch_bytes, partitions),
+        ];
+        for (setting, bytes, at_once) in limits {
+            let records = self.records_in(bytes);
+            let per_second = at_once * records * SECOND / (2 * self.latency());
+            if self.matters(setting) && per_second < u64::from(self.rate) {
+                let warning = format!(
+                    "This limit lets through {} per round trip. In all, that is at most {} a \
+                     second, but producers write {}.",
+                    count(records, "record"),
+                    number(per_second),
+                    number(self.rate)
+                );
+                return Some((setting, warning));
+            }
         }
         None
     }
@@ -139,7 +166,7 @@ impl Settings {
 impl World {
     /// When the producers stopped, if they have.
     pub fn producers_stopped(&self) -> Option<Micros> {
-        let end = self.settings().production_time.micros();
+        let end = self.system.producers.until;
         if end < self.now { Some(end) } else { None }
     }
 

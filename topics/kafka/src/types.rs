@@ -48,13 +48,23 @@ pub struct Record {
     pub at: Micros,
     /// How often processing the record has failed: above 0 only in retry and dead-letter topics.
     pub failed: u8,
+    /// Whether the log had the record already when a producer's retry appended it.
+    pub is_duplicate: bool,
 }
 
 impl Record {
     /// A placeholder for the older records of a group that the user has pasted, which are not
     /// known.
-    pub const BEFORE_THE_RUN: Record =
-        Record { id: RecordId::MAX, count: 1, offset: 0, key: 0, poison: false, at: 0, failed: 0 };
+    pub const BEFORE_THE_RUN: Record = Record {
+        id: RecordId::MAX,
+        count: 1,
+        offset: 0,
+        key: 0,
+        poison: false,
+        at: 0,
+        failed: 0,
+        is_duplicate: false,
+    };
 
     /// The offset after the last record.
     pub fn end(&self) -> u64 {
@@ -80,6 +90,8 @@ pub struct FetchedRecord {
     pub count: u32,
     pub key: KeyId,
     pub poison: bool,
+    /// Whether the consumer has no backlog here, and so would have polled these records one by one.
+    pub is_fresh: bool,
 }
 
 impl FetchedRecord {
@@ -97,6 +109,19 @@ impl FetchedRecord {
         };
         (FetchedRecord { count, ..self }, rest)
     }
+}
+
+/// Why a consumer has begun to read a partition where it did.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Start {
+    /// That was the committed offset.
+    Committed,
+    /// There was no committed offset, so `auto.offset.reset` has decided.
+    Reset,
+    /// From there on, a new leader's log differs from the one that had been read.
+    Truncated,
+    /// Its commit has failed, so it has gone back to the start of its batch.
+    FailedCommit,
 }
 
 /// Which consumer has a partition, and whether it really reads it.

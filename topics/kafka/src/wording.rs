@@ -21,6 +21,17 @@ pub fn length(time: Micros) -> String {
     }
 }
 
+/// A time in seconds, without the unit: “1.9”, or “0.008”.
+pub fn bare_seconds(time: Micros) -> String {
+    let decimals = if is_brief(time) { 3 } else { 1 };
+    decimal::fixed(time as f64 / SECOND as f64, decimals)
+}
+
+/// A time that is added up over partitions: “12.0 partition-seconds”.
+pub fn partition_seconds(time: Micros) -> String {
+    format!("{} partition-seconds", bare_seconds(time))
+}
+
 /// The time for one record: “50 µs”, “1.5 ms” or “2.0 s”.
 pub fn per_record(time: Micros) -> String {
     match time {

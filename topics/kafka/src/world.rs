@@ -8,7 +8,7 @@ use crate::observer::history::PartitionHistory;
 use crate::observer::records::RecordStatus;
 use crate::observer::{Observation, Observer};
 use crate::pasted_group::Data;
-use crate::settings::{Action, InitialGroup, Settings};
+use crate::settings::{Action, InitialGroup, Settings, SideBySide};
 use crate::system::System;
 use crate::system::cluster::Partition;
 use crate::system::network::{Alarm, Message};
@@ -25,6 +25,18 @@ const LAG_INTERVAL: Micros = 500 * MS;
 /// The longest time that a group gets to become stable before the run begins.
 const MAX_WARM_UP: Micros = 120 * SECOND;
 const WARM_UP_STEP: Micros = 100 * MS;
+
+/// Runs side by side have fewer entries than a single run, and their checkpoints count double, so
+/// that together they stay within the memory of one link.
+const MOST_ENTRIES_SIDE_BY_SIDE: u64 = 50_000;
+const CHECKPOINT_WEIGHT_SIDE_BY_SIDE: usize = 2;
+
+/// Whether a run has a link's memory to itself, or is one of several side by side.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Memory {
+    Own,
+    Shared,
+}
 
 /// What never changes during a run, besides the settings.
 pub struct Setup {
@@ -71,33 +83,9 @@ impl Simulation for World {
     }
 
     fn named(settings: &Settings, seed: u64, data: &Data, names: &Names) -> World {
-        let pasted = data.group.as_deref();
-        let pasted_names = pasted.map(|group| group.names()).unwrap_or_default();
-        let mut world = World {
-            setup: Rc::new(Setup {
-                seed,
-                is_pasted: pasted.is_some(),
-                pasted_names,
-                names: names.clone(),
-            }),
-            system: System::new(Rc::new(settings.clone()), seed, pasted),
-            observer: Observer::default(),
-            deploy: Deploy::default(),
-            compared_runs: Vec::new(),
-            now: 0,
-            script: ScriptId::new(settings, seed),
-        };
-        world.observe().add_partitions();
-        world.observe().add_clients();
-        if settings.initial_group == InitialGroup::Running {
-            world.warm_up(data);
-        }
-
-        // The clock is at 0 now.
-        world.system.start_traffic();
-        world.finish_effects();
-        world.set_alarm(LAG_INTERVAL, Alarm::SampleLag);
-        world.observe().caption_opening();
+        let memory =
+            if settings.side_by_side == SideBySide::Off { Memory::Own } else { Memory::Shared };
+        let mut world = World::without_compared_runs(settings, seed, data, names, memory);
         world.compared_runs = world.new_compared_runs(data);
         world
     }
@@ -125,10 +113,64 @@ impl Simulation for World {
     }
 
     /// Estimates the memory that a checkpoint of this state needs in addition to an `earlier` one.
-    ///
-    /// The entries of the logs do not count: they have a limit of their own, and dropping a
-    /// checkpoint frees none of them.
     fn bytes(&self, earlier: &World) -> usize {
+        let mut bytes = self.own_bytes(earlier);
+        for (run, earlier_run) in self.compared_runs.iter().zip(&earlier.compared_runs) {
+            bytes += run.own_bytes(earlier_run);
+        }
+        if self.compared_runs.is_empty() { bytes } else { CHECKPOINT_WEIGHT_SIDE_BY_SIDE * bytes }
+    }
+}
+
+/// What a list that has grown does not share with its clone: its pointers and its last chunk.
+fn copied_bytes<T, const CHUNK: usize>(list: &ChunkedVec<T, CHUNK>) -> usize {
+    list.len().div_ceil(CHUNK) * size_of::<Rc<T>>() + list.len().min(CHUNK) * size_of::<T>()
+}
+
+impl World {
+    pub(super) fn without_compared_runs(
+        settings: &Settings,
+        seed: u64,
+        data: &Data,
+        names: &Names,
+        memory: Memory,
+    ) -> World {
+        let pasted = data.group.as_deref();
+        let pasted_names = pasted.map(|group| group.names()).unwrap_or_default();
+        let mut world = World {
+            setup: Rc::new(Setup {
+                seed,
+                is_pasted: pasted.is_some(),
+                pasted_names,
+                names: names.clone(),
+            }),
+            system: System::new(Rc::new(settings.clone()), seed, pasted),
+            observer: Observer::default(),
+            deploy: Deploy::default(),
+            compared_runs: Vec::new(),
+            now: 0,
+            script: ScriptId::new(settings, seed),
+        };
+        if memory == Memory::Shared {
+            world.system.producers.batches.most_entries = MOST_ENTRIES_SIDE_BY_SIDE;
+        }
+        world.observe().add_partitions();
+        world.observe().add_clients();
+        if settings.initial_group == InitialGroup::Running {
+            world.warm_up(data);
+        }
+
+        // The clock is at 0 now.
+        world.system.start_traffic();
+        world.finish_effects();
+        world.set_alarm(LAG_INTERVAL, Alarm::SampleLag);
+        world.observe().caption_opening();
+        world
+    }
+
+    /// Like `bytes`, without the compared runs. The entries of the logs do not count: they have a
+    /// limit of their own, and dropping a checkpoint frees none of them.
+    fn own_bytes(&self, earlier: &World) -> usize {
         let System { producers, consumers, net, coordinator, second_group, .. } = &self.system;
         let Observer { messages, invariants, captions, .. } = &self.observer;
         let counted_in_full =
@@ -139,22 +181,13 @@ impl Simulation for World {
         }
         bytes += copied_bytes(&self.observer.fates) + World::waiting_status_bytes(earlier);
 
+        bytes += self.observer.stats.delays.bytes_since(earlier.now);
         for id in self.cluster().partition_ids() {
             bytes += self.new_partition_bytes(id, earlier);
         }
-        for (run, earlier_run) in self.compared_runs.iter().zip(&earlier.compared_runs) {
-            bytes += run.bytes(earlier_run);
-        }
         bytes
     }
-}
 
-/// What a list that has grown does not share with its clone: its pointers and its last chunk.
-fn copied_bytes<T, const CHUNK: usize>(list: &ChunkedVec<T, CHUNK>) -> usize {
-    list.len().div_ceil(CHUNK) * size_of::<Rc<T>>() + list.len().min(CHUNK) * size_of::<T>()
-}
-
-impl World {
     /// Advances without a trace, as the warm-up and the compared runs always do.
     fn run_until(&mut self, to: Micros) {
         self.handle_reports(|world| world.system.run_until(to));
@@ -179,7 +212,7 @@ impl World {
     /// copied as the records are processed, together with the neighbouring statuses.
     fn waiting_status_bytes(earlier: &World) -> usize {
         let Observer { fates, stats, .. } = &earlier.observer;
-        let waiting = fates.len().saturating_sub(stats.delays.len());
+        let waiting = fates.len().saturating_sub(stats.delays.begun_entries);
         waiting * size_of::<RecordStatus>()
     }
 

@@ -84,7 +84,7 @@ impl World {
             self.inject(Message::Cluster(ClusterMessage::Crash(id)));
         }
         let text = format!(
-            "{} crash at once. The controller notices that after {} s, and the group after {} s.",
+            "{} crash at once. A broker’s session lasts {} s, and a consumer’s {} s.",
             running.listed(),
             self.settings().broker_session_timeout.0,
             self.settings().session_timeout.0

@@ -2,6 +2,7 @@
 #![cfg(test)]
 
 mod action_feedback;
+mod causes;
 mod charts;
 mod clients;
 mod cluster;

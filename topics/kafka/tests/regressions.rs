@@ -50,8 +50,8 @@ fn partitions_that_all_members_lost_may_go_to_any_member() {
         .position(|event| event.head.starts_with("The group is empty"))
         .expect("all were removed");
     let over = events.iter().skip(empty).find(|event| event.head.starts_with("The rebalance took"));
-    // The partitions have had no owner since the removal, so none counts as moved.
-    assert!(over.is_some_and(|event| event.text.contains("No partition moved")), "{over:?}");
+    // The partitions have had no owner since the removal, so this is a first assignment.
+    assert!(over.is_some_and(|event| event.text.contains("read the group’s 6")), "{over:?}");
     assert_holds(&*player, "least-moves");
 }
 
@@ -98,7 +98,7 @@ fn a_consumer_without_a_group_commits_nothing() {
     );
 
     let closes = last_event(&*player, |head| head == "Ben closes");
-    assert!(closes.text.contains("not in the group any more"), "{closes:?}");
+    assert!(closes.text.contains("no full member"), "{closes:?}");
     assert_holds(&*player, "commits");
 }
 

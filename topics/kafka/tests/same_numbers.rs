@@ -73,7 +73,11 @@ fn assert_pictures_agree(run: &World, what: &str) {
     };
     if longest.value != Some(0.0) {
         assert!(has(&lanes, &longest), "{what}: {lanes}");
-        assert!(has(&description, &longest) && has(&description, &unread), "{what}: {description}");
+        assert!(
+            has(&description, &longest)
+                && description.contains(&format!(" {} {}", unread.text, unread.unit)),
+            "{what}: {description}"
+        );
         assert!(
             description.contains(&format!("So far: {} rebalance", rebalances.text)),
             "{what}: {description}"

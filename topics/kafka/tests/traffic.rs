@@ -36,19 +36,40 @@ fn a_run_says_when_the_producers_have_stopped() {
 }
 
 #[test]
-fn a_deploy_that_outlasts_the_traffic_has_a_warning() {
+fn producers_go_on_until_a_deploy_is_done() {
+    for rate in [("rate", "50"), ("rate", "50000")] {
+        let settings = [QUICK_GROUP, &[("span", "5"), rate]].concat();
+        let run = world(&settings, &[(2.0, Action::Deploy)], 70.0);
+        let ended = run.deploy.ended.expect("a deploy");
+        assert!(ended > 10 * SECOND && !run.has_paused_without_traffic());
+        assert_eq!(run.producers_stopped(), Some(ended));
+
+        let expected = u64::from(run.settings().rate) * ended / SECOND;
+        assert!(run.observer.stats.produced.abs_diff(expected) < expected / 10);
+    }
+}
+
+#[test]
+fn a_deploy_after_the_traffic_has_a_warning() {
     for beside in ["off", "deploys"] {
-        for (span, deploy_at, is_warned) in
-            [("60", 2.0, false), ("10", 2.0, true), ("10", 12.0, true)]
-        {
+        for (span, deploy_at, is_warned) in [("60", 2.0, false), ("10", 12.0, true)] {
             let settings = [QUICK_GROUP, &[("span", span), ("beside", beside)]].concat();
             let run = world(&settings, &[(deploy_at, Action::Deploy)], 70.0);
             let [stage, strip] = stage_and_strip(&run);
             assert_eq!(stage.contains("no traffic"), is_warned, "{stage}");
             assert_eq!(label(&run, "delay").contains("no traffic"), is_warned);
+            assert_eq!(label(&run, "lag-peak").contains("no traffic"), is_warned);
             assert!(strip.contains("producers stopped"), "{strip}");
         }
     }
+}
+
+#[test]
+fn the_limit_of_partitions_is_named_as_the_simulators() {
+    let settings = world(&[("topics", "3"), ("partitions", "1000")], &[], 0.0).settings().clone();
+    assert_eq!(settings.limit(Setting::Partitions), Some(666));
+    let caveats = settings.caveats();
+    assert!(caveats.iter().any(|(_, text)| text.contains("simulator") && text.contains("666")));
 }
 
 #[test]

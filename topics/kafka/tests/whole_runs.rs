@@ -289,10 +289,10 @@ fn captions_give_the_cause_of_a_rebalance() {
     let cases = [
         (world(&[("begin", "empty")], &[], 5.0), "C1 joins. The coordinator waits"),
         (world(&[("assignor", "uniform")], &grow, 12.0), "opics have changed. The"),
-        (world(&[("static", "on")], &[(2.0, Action::Join)], 12.0), "C4 joins. The other members"),
+        (world(&[("static", "on")], &[(2.0, Action::Join)], 12.0), "C4 joins. Other members"),
         (
             world(&[("partitions", "2")], &[(2.0, Action::Crash(3))], 3.0),
-            "nothing stops until its session ends",
+            "stays a member until its session of 45 s ends",
         ),
     ];
     for (run, text) in cases {

@@ -189,6 +189,7 @@ impl Classic {
     pub fn fire(&mut self, now: Micros) -> Option<Fired> {
         let Expired { at, timer, .. } = self.timers.pop(now)?;
         let members_before = self.members.clone();
+        let reason = self.reason_for_removal(&timer);
 
         let mut answers = Vec::new();
         match &timer {
@@ -201,7 +202,21 @@ impl Classic {
 
         let former_members = members_before.iter().filter(|member| !self.has_member(&member.id));
         let removed = former_members.map(|member| member.id.clone()).collect();
-        Some(Fired { at, timer, removed, answers })
+        Some(Fired { at, timer, removed, reason, answers })
+    }
+
+    /// Why a timer that is about to fire would remove members.
+    fn reason_for_removal(&self, timer: &Timer) -> Removal {
+        let Timer::Heartbeat(id) = timer else {
+            return if *timer == Timer::Join { Removal::Join } else { Removal::Sync };
+        };
+        if self.member(id).is_some_and(|member| member.is_new) {
+            Removal::FirstJoin
+        } else if self.unsynced.contains(id) {
+            Removal::SessionBeforeSync
+        } else {
+            Removal::Session
+        }
     }
 
     pub fn state(&self) -> ClassicState {

@@ -133,7 +133,9 @@ impl Modern {
         };
         let removed = overdue.map_or_else(Vec::new, |member| vec![member.id.clone()]);
         self.remove_members(&removed);
-        Some(Fired { at, timer, removed, answers: Vec::new() })
+        let is_session = matches!(timer, Timer::Session(_));
+        let reason = if is_session { Removal::Session } else { Removal::Revocation };
+        Some(Fired { at, timer, removed, reason, answers: Vec::new() })
     }
 
     /// Restores the group from `__consumer_offsets` on another broker. Timers are not persisted, so

@@ -333,6 +333,23 @@ pub enum Timer {
     Rebalance(Id),
 }
 
+/// Which deadline a member has missed, if a timer removes it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Removal {
+    /// It has sent no heartbeat for a session timeout.
+    Session,
+    /// The same, while the coordinator was still waiting for its SyncGroup.
+    SessionBeforeSync,
+    /// It is new, and its first JoinGroup has been pending for too long.
+    FirstJoin,
+    /// It has not joined again within the rebalance timeout.
+    Join,
+    /// It has sent no SyncGroup within the rebalance timeout.
+    Sync,
+    /// It has not given up partitions within the rebalance timeout.
+    Revocation,
+}
+
 /// What happened when a timer fired.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Fired {
@@ -340,6 +357,7 @@ pub struct Fired {
     pub timer: Timer,
     /// The members that the timer removed from the group.
     pub removed: Vec<Id>,
+    pub reason: Removal,
     pub answers: Vec<Answer>,
 }
 

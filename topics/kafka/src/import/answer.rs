@@ -8,7 +8,7 @@ use crate::Settings;
 use crate::picture::what_if;
 use crate::system::{MAX_CONSUMERS, MAX_PARTITIONS};
 use crate::types::ConsumerId;
-use crate::wording::per_record;
+use crate::wording::{bare_seconds, partition_seconds, per_record};
 use draw::chart::{Cell, Chart, Heads, Plot};
 use draw::scene::Scene;
 use explainer::own_data::{Finding, judge};
@@ -115,9 +115,9 @@ impl Answer {
             None => "the change is not over after an hour".into(),
         };
         format!(
-            "{what}, {name}: {} without a consumer, added up over all partitions, and {} in the \
+            "{what}, {name}: {} without a consumer, and {} in the \
              longest pause; {} changed owners, in {}; {over}",
-            secs(outcome.unread),
+            partition_seconds(outcome.unread),
             secs(outcome.longest),
             count(outcome.moved as usize, "partition"),
             count(outcome.rebalances as usize, "rebalance"),
@@ -215,7 +215,11 @@ impl Answer {
         let is_done = plan * CASES.len() + case < self.runs.found.len();
         let lines = match self.runs.outcome(case, plan) {
             Some(outcome) => {
-                vec![secs(outcome.unread), format!("{} moved", grouped(i64::from(outcome.moved)))]
+                // The unit is too long for a cell, so the chart's note has it.
+                vec![
+                    bare_seconds(outcome.unread),
+                    format!("{} moved", grouped(i64::from(outcome.moved))),
+                ]
             }
             None if is_done => vec!["–".into()],
             None => vec!["…".into()],
@@ -277,7 +281,7 @@ impl Study for WhatIfStudy {
             key: "what-if",
             title: "Your group: what if".into(),
             note: format!(
-                "The time without a consumer, added up over all partitions, and the number of \
+                "The partition-seconds without a consumer, and the number of \
                  partitions that moved: if a consumer crashes, if one joins, if every topic gets \
                  twice the partitions, and if all consumers restart one by one. {}",
                 answer.notes()

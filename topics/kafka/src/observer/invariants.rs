@@ -8,13 +8,12 @@ use super::{Observation, entry};
 use crate::group::types::Config;
 use crate::names::broker_name;
 use crate::settings::Acks;
-use crate::system::consumer::{Consumer, Work};
+use crate::system::consumer::{Claim, Consumer, Work};
 use crate::types::*;
 use crate::wording::secs;
 use explainer::report::Violations;
 use explainer::words::count;
 use sim::{Micros, SECOND};
-use std::ops::Range;
 
 /// More time than the messages and retries of two rebalance rounds take on the slowest network.
 const MESSAGE_TIME: Micros = 15 * SECOND;
@@ -116,9 +115,10 @@ impl Observation<'_> {
         *passed = fork.min(*passed);
     }
 
-    /// When a consumer begins to read a partition at the offset `start`, checks that all records
-    /// before this offset have been processed.
-    pub(super) fn check_start(&mut self, who: ConsumerId, id: PartitionId, start: u64) {
+    /// When a consumer begins to read a partition, checks that all records before its position have
+    /// been processed.
+    pub(super) fn check_start(&mut self, who: ConsumerId, claim: &Claim) {
+        let Claim { partition: id, position: start, .. } = *claim;
         self.check_owner(who, id);
         let partition = self.system.cluster.partition(id);
         let passed = entry(&mut self.observer.invariants.passed, id.index());
@@ -140,18 +140,12 @@ impl Observation<'_> {
             skipped.remove(fetched.offsets());
         }
         if let Some(first) = skipped.iter().next() {
-            self.on_skip(who, id, first.start..start, skipped.count());
+            self.on_skip(who, claim, first.start, skipped.count());
         }
     }
 
-    fn on_skip(
-        &mut self,
-        who: ConsumerId,
-        partition: PartitionId,
-        offsets: Range<u64>,
-        records: u64,
-    ) {
-        let Range { start: first, end: start } = offsets;
+    fn on_skip(&mut self, who: ConsumerId, claim: &Claim, first: u64, records: u64) {
+        let Claim { partition, position: start, .. } = *claim;
         let name = self.naming().partition_name(partition);
         let skipped = if records == 1 {
             format!("the record at offset {first}")
@@ -159,7 +153,7 @@ impl Observation<'_> {
             format!("{} from offset {first} on", count(records, "record"))
         };
 
-        let (origin, cause) = if self.has_no_commit(partition) {
+        let (origin, cause) = if claim.start == Start::Reset {
             ("the latest offset", "")
         } else {
             (
@@ -176,7 +170,7 @@ impl Observation<'_> {
         });
 
         self.observer.stats.skipped += records;
-        self.caption_skipped(who, partition, first, records);
+        self.caption_skipped(who, claim, first, records);
     }
 
     /// The index of a topic, producer and key in `InvariantChecker::latest`.

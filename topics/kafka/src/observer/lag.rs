@@ -89,8 +89,10 @@ impl Observation<'_> {
     /// time without a leader counts as a pause, and so does the time before a pasted backlog.
     fn catching_up_since(&self, id: PartitionId, waiting: u64) -> Option<Micros> {
         let partition = self.system.cluster.partition(id);
-        let next = partition.record(partition.high_watermark - waiting)?;
+        let offset = partition.high_watermark - waiting;
+        let next = partition.record(offset)?;
         let made = self.observer.fates.get(next.id as usize).map_or(0, |status| status.made);
+        let made = made + partition.time_within_entry(offset - next.offset);
         let usual_wait = 2 * self.system.net.round_trip() + self.system.settings.processing_time;
         if self.at <= made + usual_wait + CAUGHT_UP {
             return None;

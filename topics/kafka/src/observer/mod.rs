@@ -6,6 +6,7 @@
 //! system, but the system cannot read the observer, so observing never changes a run.
 
 mod captions;
+pub mod delays;
 pub mod history;
 pub mod invariants;
 pub mod journal;
@@ -229,9 +230,9 @@ impl<'a> Observation<'a> {
             ConsumerReport::NewPhase(phase) => _ = self.consumer(who).phases.push((at, phase)),
             ConsumerReport::Woke => self.caption_wake(who),
             ConsumerReport::Closing(partitions) => self.caption_closing(who, &partitions),
-            ConsumerReport::Closed => {
+            ConsumerReport::Closed { was_member, was_connected } => {
                 self.consumer(who).has_closed = true;
-                self.caption_closed(who);
+                self.caption_closed(who, was_member, was_connected);
             }
             ConsumerReport::Exited => {
                 let history = self.consumer(who);
@@ -257,8 +258,8 @@ impl<'a> Observation<'a> {
             }
             ConsumerReport::Revoked(partitions) => self.caption_revoked(who, &partitions),
             ConsumerReport::Began(begun) => {
-                for (partition, start) in &begun {
-                    self.check_start(who, *partition, *start);
+                for claim in &begun {
+                    self.check_start(who, claim);
                 }
                 self.caption_reading(who, &begun);
             }

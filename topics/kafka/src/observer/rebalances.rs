@@ -8,7 +8,7 @@
 
 use super::history::Pauses;
 use super::{Observation, Observer};
-use crate::group::types::{Id, Request, Timer};
+use crate::group::types::{Id, Removal, Request};
 use crate::model::{assign, moves};
 use crate::system::consumer::Consumer;
 use crate::system::coordinator::{CoordinatorRequest, GroupState, GroupStatus};
@@ -142,8 +142,8 @@ impl Observation<'_> {
                 }
                 self.on_group_change(before);
             }
-            GroupReport::TimerFired { timer, removed, before } => {
-                self.on_evictions(&timer, &removed);
+            GroupReport::TimerFired { reason, removed, before } => {
+                self.on_evictions(reason, &removed);
                 self.on_group_change(before);
             }
             GroupReport::TopicsChanged { before } => {
@@ -199,14 +199,18 @@ impl Observation<'_> {
         }
     }
 
-    fn on_evictions(&mut self, timer: &Timer, removed: &[Id]) {
-        let gone: Vec<_> =
-            removed.iter().filter_map(|member| self.system.owners.consumer_of(member)).collect();
-        self.observer.stats.evictions += gone.len() as u32;
-        for who in &gone {
-            self.set_cause(format!("C{} has been silent for too long", who.number()));
+    fn on_evictions(&mut self, reason: Removal, removed: &[Id]) {
+        for member in removed {
+            let Some(who) = self.system.owners.consumer_of(member) else { continue };
+            self.observer.stats.evictions += 1;
+            let member = self.member_name(who, member);
+            let cause = match reason {
+                Removal::Session | Removal::SessionBeforeSync => "has been silent for too long",
+                _ => "has missed a deadline",
+            };
+            self.set_cause(format!("{member} {cause}"));
         }
-        self.caption_removed(&gone, timer);
+        self.caption_removed(removed, reason);
     }
 
     fn on_group_change(&mut self, before: GroupStatus) {
@@ -294,6 +298,7 @@ impl Observation<'_> {
             self.least_moves()
         };
         cost.least = least;
+        let owned = self.observer.baseline.owners.iter().flatten().count();
         self.observer.baseline.cause = None;
         self.observer.baseline.epoch = status.epoch;
         self.observer.baseline.since = self.at;
@@ -324,7 +329,7 @@ impl Observation<'_> {
             self.check_moves(moved, least);
         }
         self.observer.baseline.exits = if self.has_dead_owner() { None } else { Some(exits) };
-        self.caption_rebalanced();
+        self.caption_rebalanced(owned);
     }
 
     /// Whether a dead member still owns a partition. It will not remember that when it restarts.

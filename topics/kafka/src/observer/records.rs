@@ -2,15 +2,12 @@
 //! keeps the totals of the run.
 
 use super::Observation;
+use super::delays::Delays;
 use super::invariants::LossCause;
 use crate::system::consumer::{MAX_ATTEMPTS, Work};
 use crate::system::report::{Outcome, ProducerReport};
 use crate::types::*;
-use sim::cow_vec::CowVec;
-use sim::{MS, Micros, SECOND, order};
-
-/// A pasted backlog can have millions of records, whose delays would fill the memory.
-const MAX_BACKLOG_DELAYS: usize = 40_000;
+use sim::{Micros, SECOND, order};
 
 /// The delivery and processing status of a record, or of a batch that is one entry of a log. All
 /// its copies share it.
@@ -25,7 +22,7 @@ pub struct RecordStatus {
     /// Whether the producer gave the record up.
     pub given_up: bool,
     /// How often a consumer finished processing the record, or the last one of a batch.
-    pub processed: u16,
+    pub processed: u8,
     /// Whether this is a poison record: every attempt to process it fails.
     pub poison: bool,
     /// How many of the records have failed, and were skipped or went to the dead-letter topic.
@@ -64,8 +61,7 @@ pub struct Stats {
     pub evictions: u32,
     /// The number of messages between members and the coordinator.
     pub group_messages: u64,
-    /// For each entry's first record, the time from its append until it is first processed, in ms.
-    pub delays: CowVec<u32>,
+    pub delays: Delays,
 }
 
 #[derive(Clone, Copy, Debug, Default, Hash)]
@@ -252,29 +248,24 @@ impl Observation<'_> {
         self.observer.stats.processed += u64::from(fetched.count);
         if new < fetched.count {
             self.observer.stats.again += u64::from(fetched.count - new);
-            return self.on_repeat(who, fetched);
+            return self.on_repeat(who, work);
         }
-        if fetched.index == 0 {
-            self.record_delay(work);
-        }
+        self.record_delay(work);
         self.check_order(who, work);
     }
 
-    /// Notes how long the first record of `work` has taken.
     fn record_delay(&mut self, work: Work) {
-        let made = match self.observer.fates.get(work.fetched.record as usize) {
-            Some(status) => status.made,
-            None if self.observer.stats.delays.len() < MAX_BACKLOG_DELAYS => 0,
-            None => return,
-        };
-        let later_records =
-            u64::from(work.fetched.count - 1) * self.system.settings.processing_time;
-        let delay = self.at.saturating_sub(work.appended.unwrap_or(made) + later_records);
-        self.observer.stats.delays.push((delay / MS).min(u64::from(u32::MAX)) as u32);
+        // The records of a pasted backlog have no status, and count from the start of the run.
+        let made = self.observer.fates.get(work.fetched.record as usize).map_or(0, |it| it.made);
+        let appended = work.appended.unwrap_or(made);
+        let each = self.system.settings.processing_time;
+        let partition = self.system.cluster.partition(work.fetched.partition);
+        self.observer.stats.delays.add(self.at, work, appended, each, partition);
     }
 
     /// Repeats are merged into one event until the consumer goes a second without any.
-    fn on_repeat(&mut self, who: ConsumerId, fetched: FetchedRecord) {
+    fn on_repeat(&mut self, who: ConsumerId, work: Work) {
+        let fetched = work.fetched;
         let at = self.at;
         let interval = SECOND + 2 * self.system.settings.processing_time;
         let previous_repeat = self.consumer(who).last_repeat.replace(at);
@@ -282,26 +273,27 @@ impl Observation<'_> {
             return;
         }
 
-        let why = if self.is_copy(fetched) {
+        let is_owner = self.system.owners.holder(fetched.partition).owner() == Some(who);
+        let why = if work.is_duplicate {
             "a producer’s retry has left duplicates in the log"
-        } else if self.observer.stats.lost > 0 && self.system.settings.unclean_election {
-            "their commit is missing, or an unclean election has undone it"
+        } else if is_owner && let Some(start) = work.start {
+            start.reason_for_repeats()
         } else {
-            "these records had been processed, but not committed"
+            "it still works on this partition, although it is no longer the owner"
         };
         self.flag_repeat(who, fetched.partition, why);
         self.caption_repeat(who, fetched, why);
     }
+}
 
-    /// Whether a fetched record is a duplicate: its partition's log has the same record at an
-    /// earlier offset.
-    fn is_copy(&self, fetched: FetchedRecord) -> bool {
-        if self.observer.stats.copies == 0 {
-            return false;
+impl Start {
+    fn reason_for_repeats(self) -> &'static str {
+        match self {
+            Start::Committed | Start::Reset => {
+                "these records had been processed, but not committed"
+            }
+            Start::Truncated => "it has gone back, because a new leader’s log differs",
+            Start::FailedCommit => "it has gone back, because its commit has failed",
         }
-        let partition = self.system.cluster.partition(fetched.partition);
-        let Some(record) = partition.record(fetched.offset) else { return false };
-        let position = partition.index_of(fetched.offset);
-        partition.log.iter().take(position).any(|earlier| earlier.id == record.id)
     }
 }

@@ -12,7 +12,7 @@ use crate::settings::InitialGroup;
 use crate::subjects;
 use crate::system::consumer::Consumer;
 use crate::types::Phase;
-use crate::wording::length;
+use crate::wording::{length, partition_seconds, secs};
 use draw::scene::Token;
 use explainer::words::{count, duration, number};
 use sim::{Micros, SECOND};
@@ -263,9 +263,9 @@ impl Picture<'_> {
             return note.text;
         }
         if world.deploy.size > 0 {
-            let detail = format!("The pauses add up to {}.", length(pauses.total));
+            let detail = format!("The pauses add up to {}.", partition_seconds(pauses.total));
             let head = if world.deploy.is_under_way() {
-                format!("Still deploying: {rebalances} so far.")
+                format!("At {}: {rebalances} so far.", secs(self.at))
             } else {
                 format!("The deploy has caused {rebalances}.")
             };

@@ -10,7 +10,7 @@ use super::{Extra, Picture};
 use crate::compared_runs::Variant;
 use crate::names::colour_of;
 use crate::settings::{Action, Settings, SideBySide};
-use crate::wording::length;
+use crate::wording::{length, partition_seconds};
 use crate::world::World;
 use explainer::{Parts, View};
 use sim::Micros;
@@ -243,7 +243,7 @@ fn winner_note(world: &World, at: Micros) -> Option<Text> {
         world.side_by_side().into_iter().min_by_key(|(_, run)| run.pauses(0, at).total)?;
     // There is no winner before that.
     run.deploy.ended?;
-    let detail = format!("Its pauses add up to {}.", length(run.pauses(0, at).total));
+    let detail = format!("Its pauses add up to {}.", partition_seconds(run.pauses(0, at).total));
     Some(note_text(&format!("{} pauses least here.", variant.name), &detail))
 }
 

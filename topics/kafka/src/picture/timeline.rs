@@ -9,7 +9,7 @@ use crate::names::colour_of;
 use crate::settings::{Settings, SideBySide};
 use crate::subjects::{self, phase_words};
 use crate::types::Phase;
-use crate::wording::length;
+use crate::wording::{length, partition_seconds};
 use crate::world::World;
 use draw::scene::{Scene, Token};
 use explainer::words::{count, seconds};
@@ -185,13 +185,7 @@ impl Picture<'_> {
             0 => Text::name("never paused").small(),
             time => Text::name(&format!("longest pause {}", length(time))).small().ink(Token::Red),
         };
-        let total = length(pauses.total);
-        let total = match total.strip_suffix(" s") {
-            Some(seconds) => {
-                Text::soft(&format!("{seconds} partition-seconds")).or(&format!("{total} in all"))
-            }
-            None => Text::soft(&format!("{total} in all")),
-        };
+        let total = Text::soft(&partition_seconds(pauses.total)).optional();
         let finished = self.world.observer.rebalances_since(0);
         let rebalances = if self.is_rebalancing() {
             format!("in rebalance {}", finished + 1)

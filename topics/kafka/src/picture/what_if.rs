@@ -3,6 +3,7 @@
 
 use crate::import::answer::{Answer, secs};
 use crate::import::whatif::{CASES, Case};
+use crate::wording::partition_seconds;
 use draw::scene::{Scene, Token};
 use explainer::View;
 use explainer::words::number;
@@ -25,7 +26,7 @@ pub fn scene(answer: &Answer, width: f32) -> Scene {
     let mut sketch = Sketch::new(&View::sized(width.clamp(280.0, 900.0), SHEET_HEIGHT_PX));
     // The part of the sheet that is still free. Everything is cut off its top.
     let mut rest = sketch.stage();
-    let intro = "Bars: seconds without a consumer, added up over all partitions. Each case has \
+    let intro = "Bars: the time without a consumer, added up over all partitions. Each case has \
                  its own scale. The traffic and the restart time are invented, and others can \
                  reverse the order.";
     write(&mut sketch, &mut rest, Text::soft(intro));
@@ -54,7 +55,11 @@ fn draw_case(sketch: &mut Sketch, rest: &mut Area, answer: &Answer, case_index: 
         // The first plan is the group's own protocol.
         let name = format!("{}{}", plan.name, if plan_index == 0 { ", as it is" } else { "" });
         if let Some(outcome) = outcome_of(plan_index) {
-            write(sketch, rest, Text::new(&format!("{name}: {}", secs(outcome.unread))).small());
+            write(
+                sketch,
+                rest,
+                Text::new(&format!("{name}: {}", partition_seconds(outcome.unread))).small(),
+            );
             let bar = take(rest, BAR_HEIGHT * sketch.em, sketch.space.small);
             sketch.meter(bar, outcome.unread as f32 / full_bar as f32, colour);
 

@@ -14,19 +14,9 @@ impl World {
             .fold(Pauses::default(), Pauses::with)
     }
 
-    /// The longest time in which one partition had no leader. That is no pause, because the
-    /// partition keeps its reader.
-    pub fn longest_leaderless(&self, at: Micros) -> Micros {
-        self.leaderless_times(at).max().unwrap_or(0)
-    }
-
     /// The time without a leader, added up over all partitions.
     pub fn leaderless(&self, at: Micros) -> Micros {
-        self.leaderless_times(at).sum()
-    }
-
-    fn leaderless_times(&self, at: Micros) -> impl Iterator<Item = Micros> {
         let spans = self.partitions().flat_map(|partition| partition.history.leaderless.iter());
-        spans.map(move |(from, until)| (*until).min(at).saturating_sub(*from))
+        spans.map(move |(from, until)| (*until).min(at).saturating_sub(*from)).sum()
     }
 }

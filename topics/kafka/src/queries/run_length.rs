@@ -81,7 +81,7 @@ impl World {
     }
 
     fn deadlines(&self) -> Deadlines {
-        let last_input = self.settings().production_time.micros().max(self.observer.last_action);
+        let last_input = self.system.producers.until.max(self.observer.last_action);
         let for_group =
             last_input.max(self.observer.last_timer) + self.settings().batch_wait() + MAX_DRAIN;
         Deadlines { for_group, last: for_group.max(last_input + MAX_DRAIN + MAX_ROLLOUT) }
@@ -133,7 +133,7 @@ impl World {
         let producers = &self.system.producers;
         let done_at = |(at, message): (Micros, &Message)| match message {
             Message::Producers(ProducerMessage::Make(_) | ProducerMessage::MakeBatch) => {
-                producers.until
+                at.min(producers.until)
             }
             Message::Producers(ProducerMessage::Retry(_) | ProducerMessage::RefreshMetadata(_)) => {
                 0

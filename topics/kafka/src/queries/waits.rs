@@ -181,7 +181,12 @@ impl World {
         let round = self.last_to_join(rest.clone());
         let awaited = round.map_or(next_reader, |(last, _)| last);
         let (phase, phase_end) = self.history_of(awaited).phase_at(at);
-        let late_poll = self.late_polls_after(at).find(|poll| poll.who == awaited.id);
+        // A classic member that is joining also waits for the batches of the others.
+        let is_in_round =
+            !self.settings().uses_kip_848() && matches!(phase, Phase::Joining | Phase::Syncing);
+        let late_polls =
+            self.late_polls_after(at).filter(|poll| is_in_round || poll.who == awaited.id);
+        let late_poll = late_polls.min_by_key(|poll| poll.from);
         let is_late = late_poll.is_some_and(|poll| poll.from <= at);
         let wait = match phase {
             Phase::Revoking => Wait::Revoke,

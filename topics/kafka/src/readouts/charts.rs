@@ -109,10 +109,15 @@ pub fn unread(world: &World) -> Chart {
     Chart {
         key: "unread",
         title: format!("Time without a consumer, by {}", epoch_name(world)),
-        note: "the cost of each rebalance, added up over all partitions; rebalances that overlap \
+        note: "the cost of each rebalance, in partition-seconds; rebalances that overlap \
                share a bar"
             .into(),
-        plot: Plot::Bars { bars: bars.collect(), mean: None, limit: None, unit: "s" },
+        plot: Plot::Bars {
+            bars: bars.collect(),
+            mean: None,
+            limit: None,
+            unit: "partition-seconds",
+        },
     }
 }
 

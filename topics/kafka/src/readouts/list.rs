@@ -2,9 +2,9 @@
 //! a dash.
 
 use crate::names::Naming;
-use crate::wording::is_brief;
+use crate::wording::bare_seconds;
 use explainer::{Readout, grouped};
-use sim::{Micros, SECOND, decimal};
+use sim::{Micros, SECOND};
 
 pub struct ReadoutList<'a> {
     naming: Naming<'a>,
@@ -72,11 +72,16 @@ impl<'a> ReadoutList<'a> {
     }
 
     pub fn seconds(&mut self, key: &'static str, time: Option<Micros>, label: &str) {
-        let value = time.map(|time| {
-            let seconds = time as f64 / SECOND as f64;
-            let decimals = if is_brief(time) { 3 } else { 1 };
-            (seconds, decimal::fixed(seconds, decimals))
-        });
-        self.add(key, value, "s", label);
+        self.time(key, time, "s", label);
+    }
+
+    /// A time that is added up over partitions.
+    pub fn partition_seconds(&mut self, key: &'static str, time: Option<Micros>, label: &str) {
+        self.time(key, time, "partition-seconds", label);
+    }
+
+    fn time(&mut self, key: &'static str, time: Option<Micros>, unit: &'static str, label: &str) {
+        let value = time.map(|time| (time as f64 / SECOND as f64, bare_seconds(time)));
+        self.add(key, value, unit, label);
     }
 }

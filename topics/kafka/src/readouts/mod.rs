@@ -18,10 +18,7 @@ use draw::chart::Chart;
 use explainer::words::{count, whole_percent};
 use explainer::{Check, KeyResult, Ranked, Readout, Readouts, Verdict, grouped};
 use list::ReadoutList;
-use sim::{MS, SECOND, decimal, quantile};
-
-/// Delay statistics cover this many of the most recent records.
-const WINDOW: usize = 10_000;
+use sim::{MS, SECOND, decimal};
 
 /// Compares the moves of a rebalance with the fewest that give even shares. Range may move fewer,
 /// and stay uneven.
@@ -114,10 +111,11 @@ impl World {
             let label = format!("longest pause of a partition: {name}");
             list.seconds(longest_key, Some(pauses.longest), &label);
             if self.settings().side_by_side == SideBySide::Lags {
-                list.count(sum_key, run.observer.lag.peak.lag, &format!("peak lag: {name}"));
+                let label = format!("peak lag: {name}{}", run.missing_traffic_warning());
+                list.count(sum_key, run.observer.lag.peak.lag, &label);
             } else {
                 let label = format!("without a consumer, added up: {name}");
-                list.seconds(sum_key, Some(pauses.total), &label);
+                list.partition_seconds(sum_key, Some(pauses.total), &label);
             }
         }
     }
@@ -128,8 +126,8 @@ impl World {
         let pauses = self.pauses(0, self.now);
         let label = "longest pause so far, in which a partition had no consumer";
         list.seconds("longest", Some(pauses.longest), label);
-        let label = "without a consumer, added up over all partitions (partition-seconds)";
-        list.seconds("unread", Some(pauses.total), label);
+        let label = "without a consumer, added up over all partitions";
+        list.partition_seconds("unread", Some(pauses.total), label);
 
         let rebalances = self.observer.rebalances_since(0);
         let label = if rebalances == 1 { "rebalance so far" } else { "rebalances so far" };
@@ -167,7 +165,8 @@ impl World {
     fn add_peak_lag_and_deploy(&self, list: &mut ReadoutList) {
         let peak = self.observer.lag.peak.lag;
         let unit = if peak == 1 { "record" } else { "records" };
-        list.whole("lag-peak", Some(peak), unit, "of lag at its peak");
+        let label = format!("of lag at its peak{}", self.missing_traffic_warning());
+        list.whole("lag-peak", Some(peak), unit, &label);
 
         let catch_up = self.observer.lag.longest_catch_up;
         let label = "for a partition to catch up after a pause, at the longest";
@@ -190,7 +189,7 @@ impl World {
         let leaderless = self.leaderless(self.now);
         let label = "without a leader, added up over all partitions: nobody can write to a \
                      partition then, or read it";
-        list.seconds("leaderless", Some(leaderless), label_if_any(leaderless, label));
+        list.partition_seconds("leaderless", Some(leaderless), label_if_any(leaderless, label));
 
         let keyless = self.keyless().len() as u64;
         let partitions = count(self.cluster().source_partition_count(), "partition");
@@ -224,7 +223,7 @@ impl World {
             _ => "for the last rebalance".into(),
         };
         list.seconds("took", took, &label);
-        list.seconds("unread-last", last.map(|last| last.unread), "");
+        list.partition_seconds("unread-last", last.map(|last| last.unread), "");
 
         let label = match last {
             Some(last) if last.stopped > 0 => format!(
@@ -258,10 +257,7 @@ impl World {
     }
 
     fn add_delays(&self, list: &mut ReadoutList) {
-        let delays = quantile::sorted_latest(&self.observer.stats.delays, WINDOW);
-        let median = quantile::of_sorted(&delays, 0.5);
-        let p99 = quantile::of_sorted(&delays, 0.99);
-
+        let [median, p99] = self.observer.stats.delays.quantiles([0.5, 0.99]);
         let p99_text = p99.map_or(String::new(), |ms| grouped(ms as i64));
         let warning = self.delay_warning();
         let label = format!(
@@ -291,11 +287,17 @@ impl World {
 
         let label = "records that could not be processed: they were skipped, or are dead letters";
         add("set-aside", stats.set_aside, label);
-        let label = if stats.commits_refused == 1 { "commit refused" } else { "commits refused" };
-        add("refused", stats.commits_refused, label);
+
+        // Merged polls share one commit, so the number of commits is unknown if each batch has one.
+        let are_commits_counted = !self.system.is_large_run() || self.settings().commit.has_timer();
+        let if_counted = |count| if are_commits_counted { Some(count) } else { None };
+        let refused = if_counted(stats.commits_refused);
+        let label = if refused == Some(1) { "commit refused" } else { "commits refused" };
+        list.whole("refused", refused, "", label_if_any(refused.unwrap_or(0), label));
+        let timeouts = self.observer.poll_timeouts.into();
         let label = "poll timeouts: a consumer exceeded max.poll.interval.ms";
-        add("poll-timeouts", self.observer.poll_timeouts.into(), label);
-        add("messages", stats.group_messages, "");
+        list.count("poll-timeouts", timeouts, label_if_any(timeouts, label));
+        list.whole("messages", if_counted(stats.group_messages), "", "");
     }
 
     fn add_write_costs(&self, list: &mut ReadoutList) {
@@ -364,11 +366,16 @@ impl World {
 
     /// What the delay's label adds if the end of the traffic makes that number look too good.
     fn delay_warning(&self) -> &'static str {
-        if self.producers_stopped().is_none() {
-            ""
-        } else if self.overload().is_some() {
+        if self.producers_stopped().is_some() && self.overload().is_some() {
             "; it would keep growing if producers had not stopped"
-        } else if self.has_paused_without_traffic() {
+        } else {
+            self.missing_traffic_warning()
+        }
+    }
+
+    /// What a label adds if partitions have paused after the producers had stopped.
+    fn missing_traffic_warning(&self) -> &'static str {
+        if self.has_paused_without_traffic() {
             "; too low, because pauses met no traffic"
         } else {
             ""

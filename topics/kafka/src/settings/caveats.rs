@@ -21,8 +21,8 @@ impl Settings {
         if per_topic < self.partitions {
             let limit = number(MAX_PARTITIONS);
             let warning = format!(
-                "Each topic gets only {per_topic} partitions, because a run has at most {limit} \
-                 in all."
+                "The simulator has room for only {limit} partitions, which is no limit of Kafka. \
+                 All results are for {per_topic} partitions in each topic."
             );
             caveats.push((Setting::Partitions, warning));
         }

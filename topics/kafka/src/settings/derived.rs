@@ -13,10 +13,21 @@ impl Settings {
         self.replication_factor.min(self.brokers)
     }
 
-    /// The setting `partitions`, or fewer if the group would read more than `MAX_PARTITIONS`.
+    /// The setting `partitions`, or fewer if the simulator cannot have that many.
     pub fn partitions_per_topic(&self) -> u32 {
+        self.partitions.min(self.most_partitions())
+    }
+
+    /// Each topic's share of `MAX_PARTITIONS`.
+    pub(super) fn most_partitions(&self) -> u32 {
         let consumed_topics = if self.has_retry_topic() { self.topics + 1 } else { self.topics };
-        self.partitions.min((MAX_PARTITIONS / consumed_topics.max(1)) as u32)
+        (MAX_PARTITIONS / consumed_topics.max(1)) as u32
+    }
+
+    /// How many records a fetch or a batch of this size has. Kafka lets one through even if it is
+    /// too large.
+    pub fn records_in(&self, bytes: u32) -> u64 {
+        (bytes / self.record_bytes).max(1).into()
     }
 
     pub fn has_retry_topic(&self) -> bool {

@@ -4,7 +4,7 @@
 
 use super::states::{consumer_state, epoch_noun};
 use crate::names::SECOND_GROUP;
-use crate::wording::{length, secs};
+use crate::wording::{length, partition_seconds, secs};
 use crate::world::World;
 use explainer::words::{count, number};
 use sim::Micros;
@@ -85,12 +85,14 @@ fn describe_costs(run: &World, at: Micros) -> String {
     let rebalances = count(run.observer.rebalances_since(0), "rebalance");
     let pauses = run.pauses(0, at);
     let longest = length(pauses.longest);
-    let total = length(pauses.total);
+    let total = partition_seconds(pauses.total);
     let causes = match run.longest_pause_waits(0, at) {
         Some(waits) => format!(" ({})", waits.listed()),
         None => String::new(),
     };
-    format!("{rebalances}; the longest pause is {longest}{causes}, of {total} in all.")
+    format!(
+        "{rebalances}; the longest pause is {longest}{causes}, and all pauses add up to {total}."
+    )
 }
 
 /// `None` until a second group has started.

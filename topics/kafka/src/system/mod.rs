@@ -241,11 +241,14 @@ impl System {
         }
     }
 
+    /// Whether consumers may take many records in one step. Even with single records, a consumer
+    /// that needs less than a millisecond for each can work through a pasted backlog of millions.
+    pub fn is_large_run(&self) -> bool {
+        self.producers.batches.largest_size.is_some() || self.settings.processing_time < MS
+    }
+
     fn clients(&mut self) -> (Clients<'_>, Context<'_>) {
-        // A consumer that needs less than a millisecond for each can work through a pasted backlog
-        // of many millions of records.
-        let is_large_run =
-            self.producers.batches.largest_size.is_some() || self.settings.processing_time < MS;
+        let is_large_run = self.is_large_run();
         let clients = Clients {
             consumers: &mut self.consumers,
             producers: &mut self.producers,

@@ -3,10 +3,10 @@
 //!
 //! ISR stands for a partition's in-sync replicas.
 
-use super::consumer::{Exception, Work};
+use super::consumer::{Claim, Exception, Work};
 use super::coordinator::{CoordinatorReply, CoordinatorRequest, GroupStatus};
 use super::network::Alarm;
-use crate::group::types::{Error, Id, Timer};
+use crate::group::types::{Error, Id, Removal};
 use crate::types::*;
 use std::rc::Rc;
 
@@ -96,7 +96,7 @@ pub enum GroupReport {
     },
     /// One of its timers has fired, and has removed the members with these ids.
     TimerFired {
-        timer: Timer,
+        reason: Removal,
         removed: Rc<[Id]>,
         before: GroupStatus,
     },
@@ -124,7 +124,11 @@ pub enum ConsumerReport {
     /// It runs `onPartitionsRevoked` for the last time.
     Closing(Vec<PartitionId>),
     /// It has shut down properly. `Exited` follows.
-    Closed,
+    Closed {
+        /// Whether it had a generation or an epoch, and knew of no removal.
+        was_member: bool,
+        was_connected: bool,
+    },
     /// Its process has ended, in whatever way.
     Exited,
 
@@ -147,8 +151,8 @@ pub enum ConsumerReport {
         most: usize,
     },
     Revoked(Vec<PartitionId>),
-    /// The partitions that it begins to read, each with its first offset.
-    Began(Vec<(PartitionId, u64)>),
+    /// It begins to read these partitions.
+    Began(Vec<Claim>),
     /// It has exceeded `max.poll.interval.ms`, and leaves the group.
     PollTimeout,
     /// The coordinator has refused its member id or epoch.

@@ -35,10 +35,10 @@ fn answer(imported: Read) -> (String, Answer) {
 /// per protocol.
 fn figures(words: &str, case: &str) -> Vec<f64> {
     let lines = words.lines().filter(|line| line.starts_with(case));
-    // A line is such as “A rolling deploy, range: 12.5 s without a consumer, …”.
+    // A line is such as “A rolling deploy, range: 12.5 partition-seconds without a consumer, …”.
     let seconds_in = |line: &str| {
         let (_, results) = line.split_once(": ")?;
-        let (seconds, _) = results.split_once(" s")?;
+        let (seconds, _) = results.split_once(" partition-seconds")?;
         seconds.replace(',', "").parse().ok()
     };
     let figures: Vec<_> = lines.filter_map(seconds_in).collect();

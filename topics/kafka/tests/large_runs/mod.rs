@@ -4,9 +4,9 @@ mod proof;
 mod real_deploy;
 
 use crate::picture::{open, world};
-use explainer::{Actions, Readouts, View};
+use explainer::{Actions, Readouts, SettingRules, View};
 use kafka::World;
-use kafka::settings::Action;
+use kafka::settings::{Action, Setting};
 use sim::SECOND;
 
 /// 200,000 records a second, of which each of 12 consumers could handle 25,000.
@@ -79,8 +79,8 @@ fn a_crash_leaves_the_lag_and_the_repeats_that_arithmetic_predicts() {
     // Nobody reads a twelfth of the records during the pause.
     let pause = run.pauses(0, run.now).longest;
     let most_waiting = run.observer.lag.samples.iter().map(|sample| sample.waiting).max().unwrap();
-    assert_near(most_waiting, 200_000 / 12 * pause / SECOND, 15);
-    // C4 last committed half a second before its crash.
+    // C4 last committed half a second before its crash, so those records wait again.
+    assert_near(most_waiting, 200_000 / 12 * (pause + SECOND / 2) / SECOND, 15);
     assert!(run.observer.stats.again.abs_diff(200_000 / 12 / 2) <= 4_000);
     assert_counts_add_up(&run, "crash");
 }
@@ -169,7 +169,10 @@ fn a_pasted_backlog_of_millions_is_worked_off_at_the_spare_capacity() {
     };
     assert_eq!(value(&*run, "lag"), 6e6);
     run.seek(run.end());
-    assert_near(value(&*run, "catch-up") as u64, 60, 3);
+    // Each consumer gets 50,000 records a second. It needs 10.24 ms for a fetch of 1,024, and then
+    // waits 2 ms for the next one.
+    let capacity = 1_024 * SECOND / 12_240;
+    assert_near(value(&*run, "catch-up") as u64, 3_000_000 / (capacity - 50_000), 3);
 }
 
 #[test]
@@ -197,5 +200,35 @@ fn the_picture_says_when_an_entry_stands_for_many_records() {
         let scene = run.scene(&View { parts: run.first_parts(), ..View::sized(880.0, 600.0) });
         let says_so = |shape: &draw::scene::Shape| matches!(shape, draw::scene::Shape::Text { text, .. } if text.contains("2,000 records"));
         assert!(scene.shapes().any(says_so), "{beside}");
+    }
+}
+
+#[test]
+fn the_delay_of_an_overloaded_group_counts_the_wait_within_an_entry() {
+    let delay = crate::runs::value_of("kafka?rate=100000&t=50", "delay");
+    assert!((24_000.0..26_000.0).contains(&delay), "{delay}");
+}
+
+#[test]
+fn an_operator_can_raise_the_fetch_limit() {
+    let far_away = [("net", "100"), ("process", "1us"), ("partitions", "12"), ("copies", "1")];
+    let run = large(&far_away, &[], 20.0);
+    // Each partition delivers 1 MiB, or 1,024 records, in a round trip.
+    assert_near(run.observer.stats.processed, 12 * 1_024 * 5 * 20, 5);
+    let caveats = run.settings().caveats();
+    assert!(matches!(caveats[..], [(Setting::PartitionFetchBytes, _)]), "{caveats:?}");
+
+    for remedy in [("partition-fetch", "8000000"), ("size", "128")] {
+        let run = large(&[&far_away[..], &[remedy]].concat(), &[], 20.0);
+        assert_near(run.observer.stats.processed, 200_000 * 20, 5);
+        assert!(run.settings().caveats().is_empty());
+    }
+}
+
+#[test]
+fn a_crash_repeats_no_full_batch_if_the_consumer_keeps_up() {
+    for at in [3.013, 3.05, 3.1, 3.331] {
+        let run = large(&[("commit", "after"), ("session", "6")], &[(at, Action::Crash(2))], 15.0);
+        assert!(run.observer.stats.again <= 1, "{}", run.observer.stats.again);
     }
 }

@@ -4,7 +4,7 @@ use super::inputs::Inputs;
 use kafka::World;
 use kafka::settings::{Action, AssignorChoice, ClientIds};
 use serde::Deserialize;
-use sim::{MS, SECOND, quantile};
+use sim::{MS, SECOND};
 use std::collections::BTreeSet;
 use std::fmt::Debug;
 use testkit::comparison::Comparison;
@@ -64,7 +64,7 @@ impl Outcome {
             || world.cluster().partitions_by_topic().filter_map(|id| world.partition(id));
         let stats = &world.observer.stats;
         let pauses = world.pauses(0, world.now);
-        let delays = quantile::sorted_latest(&stats.delays, usize::MAX);
+        let [median_delay] = stats.delays.quantiles([0.5]);
         let errors: Vec<_> = world
             .observer
             .exceptions
@@ -92,7 +92,7 @@ impl Outcome {
             second_group_read: world.second_progress().map_or(0, |progress| progress.read),
             longest_pause_ms: pauses.longest / MS,
             total_pause_ms: pauses.total / MS,
-            median_delay_ms: quantile::of_sorted(&delays, 0.5).unwrap_or(0),
+            median_delay_ms: median_delay.unwrap_or(0),
             leaders: partitions()
                 .map(|partition| partition.leader.map_or(0, |id| id.number()))
                 .collect(),

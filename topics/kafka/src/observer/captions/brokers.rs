@@ -47,7 +47,10 @@ impl Observation<'_> {
                 .to_string(),
             led => format!("It leads {}.", count(led, "partition")),
         };
-        let text = format!("It took {took} to fetch what it had missed. {leads}");
+        let mut own = cluster.partitions.iter().filter(|it| it.replicas.contains(&id));
+        let is_any_leaderless = own.any(|partition| !partition.isr.contains(&id));
+        let except = if is_any_leaderless { ", except where no leader answers" } else { "" };
+        let text = format!("It took {took} to fetch what it had missed{except}. {leads}");
         self.caption_broker(id, "is in sync again", &text, Tone::Plain);
     }
 

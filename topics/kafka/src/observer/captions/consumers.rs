@@ -10,9 +10,9 @@ use crate::names::{MAX_NAMED, SECOND_GROUP};
 use crate::observer::Observation;
 use crate::settings::Commit;
 use crate::subjects::consumer;
-use crate::system::consumer::Exception;
+use crate::system::consumer::{Claim, Exception};
 use crate::system::coordinator::{GroupState, GroupStatus};
-use crate::types::{ConsumerId, PartitionId};
+use crate::types::{ConsumerId, PartitionId, Start};
 use crate::wording::{length, secs};
 use explainer::Tone;
 use explainer::words::count;
@@ -35,8 +35,10 @@ impl Observation<'_> {
             .collect()
     }
 
-    pub(in crate::observer) fn has_no_commit(&self, partition: PartitionId) -> bool {
-        self.system.coordinator.offsets.of(partition).committed.is_none()
+    /// Whether the coordinator counts the consumer as a member.
+    fn is_in_group(&self, who: ConsumerId) -> bool {
+        let consumer = &self.system.consumers[who.index()];
+        self.system.owners.is_still_member(consumer, &self.system.coordinator.group)
     }
 
     pub(in crate::observer) fn caption_start(&mut self, who: ConsumerId) {
@@ -61,21 +63,20 @@ impl Observation<'_> {
     pub fn caption_crash(&mut self, who: ConsumerId) {
         let partitions = self.partitions_owned_by(who);
         let session = self.system.settings.session_timeout.0;
-        let is_eager = self.system.settings.is_eager();
-        let text = if partitions.is_empty() && is_eager {
+        let text = if !partitions.is_empty() {
             format!(
-                "It read no partition, so nothing stops until its session ends, {session} s after \
-                 its last heartbeat. Then the whole group stops for a rebalance."
-            )
-        } else if partitions.is_empty() {
-            "It read no partition, so nothing stops.".to_string()
-        } else {
-            format!(
-                "Nobody reads {} now. The coordinator does not know that yet: it waits {session} \
-                 s for a heartbeat from C{}.",
+                "Nobody reads {} now. The coordinator does not know that until it has had no \
+                 heartbeat from C{} for {session} s.",
                 self.naming().partitions_named(&partitions),
                 who.number()
             )
+        } else if self.is_in_group(who) {
+            format!(
+                "It read no partition, but stays a member until its session of {session} s ends. \
+                 Then the group rebalances."
+            )
+        } else {
+            "It read no partition.".to_string()
         };
         self.caption_consumer(who, "crashes", text, Tone::Bad);
     }
@@ -95,13 +96,11 @@ impl Observation<'_> {
     }
 
     pub(in crate::observer) fn caption_wake(&mut self, who: ConsumerId) {
-        let is_still_member = self.system.consumer(who).is_some_and(|consumer| {
-            self.system.owners.is_still_member(consumer, &self.system.coordinator.group)
-        });
+        let is_still_member = self.is_in_group(who);
         let text = if is_still_member {
-            "It is still a member of the group, and goes on reading where it stopped."
+            "It is still a member of the group, and goes on where it stopped."
         } else {
-            "It does not know yet that the group has removed it and given its partitions to others."
+            "It does not know yet that it is no member of the group."
         };
         let tone = if is_still_member { Tone::Plain } else { Tone::Warn };
         self.caption_consumer(who, "wakes up", text.into(), tone);
@@ -114,30 +113,33 @@ impl Observation<'_> {
         partitions: &[PartitionId],
     ) {
         let text = format!(
-            "It calls onPartitionsRevoked first, which takes {}. Until it has left the group, \
-             nobody else gets {}.",
+            "It calls onPartitionsRevoked first, which takes {}. It reads no more of {}.",
             length(self.system.settings.revoke_time.micros()),
             self.naming().partitions_named(partitions)
         );
         self.caption_consumer(who, "begins to close", text, Tone::Warn);
     }
 
-    pub(in crate::observer) fn caption_closed(&mut self, who: ConsumerId) {
-        let consumer = &self.system.consumers[who.index()];
-        let is_static = consumer.instance.is_some();
-        let has_lost_membership = consumer.epoch < 0;
-        let text = if is_static && self.system.settings.uses_kip_848() {
+    pub(in crate::observer) fn caption_closed(
+        &mut self,
+        who: ConsumerId,
+        was_member: bool,
+        was_connected: bool,
+    ) {
+        let is_static = self.system.consumers[who.index()].instance.is_some();
+        let text = if !was_member || !self.is_in_group(who) {
+            "It is no full member of the group at the moment, so it can commit nothing."
+        } else if !was_connected {
+            "It has no coordinator, so it can neither commit nor leave. The group waits until its \
+             session ends."
+        } else if is_static && self.system.settings.uses_kip_848() {
             "Its last heartbeat, with epoch −2, says that it will be back: its partitions wait for \
              it until its session ends."
         } else if is_static {
             "As a static member, it does not leave the group: its partitions wait for it until its \
              session ends."
-        } else if has_lost_membership {
-            "It is not in the group any more, so it cannot commit the records that it has \
-             processed."
         } else {
-            "It commits its offsets and leaves the group, so nobody has to wait for its session to \
-             end."
+            "It leaves the group, so nobody has to wait for its session to end."
         };
         self.caption_consumer(who, "closes", text.into(), Tone::Plain);
     }
@@ -145,7 +147,9 @@ impl Observation<'_> {
     pub(in crate::observer) fn caption_poll_timeout(&mut self, who: ConsumerId) {
         let consumer = self.system.consumer(who);
         let is_static = consumer.is_some_and(|consumer| consumer.instance.is_some());
-        let (verb, effect) = if !is_static {
+        let (verb, effect) = if !self.is_in_group(who) {
+            ("misses its poll deadline", "but it is no member of the group anyway")
+        } else if !is_static {
             ("has to leave", "so its heartbeat thread leaves the group")
         } else if self.system.settings.uses_kip_848() {
             (
@@ -228,20 +232,15 @@ impl Observation<'_> {
         self.add_event(head, text, Tone::Warn, Some(consumer(who)));
     }
 
-    /// `begun` has the partitions that the consumer starts to read, each with its first offset.
-    pub(in crate::observer) fn caption_reading(
-        &mut self,
-        who: ConsumerId,
-        begun: &[(PartitionId, u64)],
-    ) {
+    pub(in crate::observer) fn caption_reading(&mut self, who: ConsumerId, begun: &[Claim]) {
         if begun.is_empty() || !self.is_group_small() {
             return;
         }
         let list: Vec<String> = begun
             .iter()
             .take(MAX_NAMED)
-            .map(|(partition, from)| {
-                format!("{} from {from}", self.naming().partition_name(*partition))
+            .map(|claim| {
+                format!("{} from {}", self.naming().partition_name(claim.partition), claim.position)
             })
             .collect();
         let more = if begun.len() > MAX_NAMED {
@@ -251,10 +250,12 @@ impl Observation<'_> {
         };
         let list = list.join(", ");
 
-        let uncommitted =
-            begun.iter().filter(|(partition, _)| self.has_no_commit(*partition)).count();
-        let text = if uncommitted == 0 {
+        let starting_at = |start| begun.iter().filter(|claim| claim.start == start).count();
+        let uncommitted = starting_at(Start::Reset);
+        let text = if starting_at(Start::Committed) == begun.len() {
             format!("It begins at the committed offsets: {list}{more}.")
+        } else if uncommitted == 0 {
+            format!("A log has been cut below its committed offset. It reads {list}{more}.")
         } else {
             format!(
                 "It has no committed offset for {}. {} It reads {list}{more}.",
@@ -276,10 +277,11 @@ impl Observation<'_> {
         most: usize,
     ) {
         let assignor = Assignor::from(self.system.settings.assignor).word();
-        let each = if least == most { format!("{most}") } else { format!("{least} to {most}") };
+        let up_to = count(most, "partition");
+        let each = if least == most { up_to } else { format!("{least} to {up_to}") };
         let text = format!(
-            "All members have joined. C{}, the group’s leader, runs the {assignor} assignor for \
-             {}: {each} partitions each.",
+            "The join phase is over. C{}, the group’s leader, runs the {assignor} assignor for \
+             {}: {each} each.",
             who.number(),
             count(members, "member")
         );
@@ -289,7 +291,7 @@ impl Observation<'_> {
     pub(in crate::observer) fn caption_membership_error(&mut self, who: ConsumerId, error: Error) {
         let text = match error {
             Error::UnknownMemberId => {
-                "The group has removed this member. It gives up its partitions and joins again."
+                "The group does not have this member id. To read on, the consumer must join again."
             }
             Error::IllegalGeneration => {
                 "The group has rebalanced without this member, so it joins again."

@@ -1,13 +1,13 @@
 //! Captions for the group as a whole: the start of the run, members that the coordinator removes,
 //! and the beginning and the end of each rebalance.
 
-use crate::group::types::Timer;
+use crate::group::types::{Id, Removal};
 use crate::observer::Observation;
 use crate::observer::rebalances::Rebalance;
 use crate::settings::InitialGroup;
 use crate::subjects::consumer;
 use crate::system::coordinator::{GroupState, GroupStatus};
-use crate::types::{ConsumerId, Phase};
+use crate::types::ConsumerId;
 use crate::wording::length;
 use explainer::words::{count, number};
 use explainer::{Tone, impossible};
@@ -36,41 +36,47 @@ impl Observation<'_> {
         self.add_event(head, text, Tone::Plain, None);
     }
 
-    /// Reports the members that the coordinator has removed because `timer` has fired.
-    pub(in crate::observer) fn caption_removed(&mut self, gone: &[ConsumerId], timer: &Timer) {
+    /// What to call the member with this id. After a restart, the group has two for one consumer.
+    pub(in crate::observer) fn member_name(&self, who: ConsumerId, member: &Id) -> String {
+        let consumer = &self.system.consumers[who.index()];
+        if consumer.is_running() && !consumer.has_member_id(member) {
+            format!("C{}’s old member id", who.number())
+        } else {
+            format!("C{}", who.number())
+        }
+    }
+
+    /// Reports the members that one of the coordinator's timers has removed.
+    pub(in crate::observer) fn caption_removed(&mut self, gone: &[Id], reason: Removal) {
         // A timer may also end a wait without removing anybody.
         let Some(first) = gone.first() else { return };
-        let head = if gone.len() == 1 {
-            format!("C{} is removed", first.number())
+        let Some(who) = self.system.owners.consumer_of(first) else { return };
+        let (head, they) = if gone.len() == 1 {
+            (format!("{} is removed", self.member_name(who, first)), "It")
         } else {
-            format!("{} are removed", count(gone.len(), "member"))
+            (format!("{} are removed", count(gone.len(), "member")), "They")
         };
 
-        let member = self.system.consumer(*first);
-        let is_joining = member.is_some_and(|member| member.phase == Phase::Joining);
-        let is_busy = member.is_some_and(|member| member.process.unread_join.is_some());
-        let text = match timer {
-            Timer::Heartbeat(_) if is_busy => String::from(
-                "Its session has ended: after a JoinGroup, heartbeats resume only at a poll, and \
-                 it is still busy.",
+        let session = self.system.settings.session_timeout.0;
+        let text = match reason {
+            Removal::Session => format!(
+                "The coordinator has had no heartbeat for {session} s, so the session has ended \
+                 (heartbeat expiration)."
             ),
-            Timer::Heartbeat(_) if is_joining => String::from(
-                "It has waited for five minutes to join, the longest time for a new member.",
+            Removal::SessionBeforeSync => format!(
+                "Its session of {session} s has ended before it asked for its assignment. After a \
+                 JoinGroup, heartbeats resume only at a poll."
             ),
-            Timer::Heartbeat(_) | Timer::Session(_) => {
-                format!(
-                    "The coordinator has had no heartbeat for {} s, so the session has ended \
-                     (heartbeat expiration).",
-                    self.system.settings.session_timeout.0
-                )
+            Removal::FirstJoin => {
+                "It has waited for five minutes to join, the longest time for a new member.".into()
             }
-            Timer::Join => "It did not join again in time (max.poll.interval).".to_string(),
-            Timer::Sync => "It did not ask for its assignment in time.".to_string(),
-            Timer::Rebalance(_) => {
-                "It did not give up its partitions in time (max.poll.interval).".to_string()
+            Removal::Join => format!("{they} did not join again in time (max.poll.interval)."),
+            Removal::Sync => format!("{they} did not ask for an assignment in time."),
+            Removal::Revocation => {
+                "It did not give up its partitions in time (max.poll.interval).".into()
             }
         };
-        self.add_event(head, text, Tone::Bad, Some(consumer(*first)));
+        self.add_event(head, text, Tone::Bad, Some(consumer(who)));
     }
 
     /// Reports a change of the group's state, if it begins a rebalance or leaves the group empty.
@@ -103,13 +109,13 @@ impl Observation<'_> {
             (GroupState::Stable, GroupState::PreparingRebalance) => (
                 "A rebalance begins".to_string(),
                 format!(
-                    "{cause}. The other members learn of the rebalance at their next heartbeat, \
-                     within {} s.",
+                    "{cause}. Other members learn of the rebalance at their next heartbeat, \
+                     which is due every {} s.",
                     self.system.settings.heartbeat_interval.0
                 ),
             ),
             (GroupState::Empty, GroupState::PreparingRebalance) => (
-                "The group is new".to_string(),
+                "The group gets its first member".to_string(),
                 format!(
                     "{cause}. The coordinator waits {} s for more members before it assigns \
                      partitions.",
@@ -137,8 +143,8 @@ impl Observation<'_> {
         self.add_event(head, text, Tone::Plain, None);
     }
 
-    /// Sums up the rebalance that has just ended.
-    pub(in crate::observer) fn caption_rebalanced(&mut self) {
+    /// Sums up the rebalance that has just ended. Before it, `owned` partitions had an owner.
+    pub(in crate::observer) fn caption_rebalanced(&mut self, owned: usize) {
         let Some(rebalance) = self.observer.rebalances.last() else {
             return impossible!("a rebalance has ended");
         };
@@ -154,8 +160,7 @@ impl Observation<'_> {
             several => format!("{several} rebalances in a row took {took}"),
         };
         let partitions = self.system.cluster.consumed_partitions().count();
-        let had_assignment = rebalance.from > 0;
-        let text = if had_assignment {
+        let text = if owned > 0 {
             describe_cost(rebalance, partitions)
         } else {
             self.describe_first_assignment(partitions)

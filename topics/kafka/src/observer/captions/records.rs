@@ -3,8 +3,8 @@
 
 use crate::observer::Observation;
 use crate::subjects;
-use crate::system::consumer::MAX_ATTEMPTS;
-use crate::types::{ConsumerId, FetchedRecord, PartitionId, ProducerId};
+use crate::system::consumer::{Claim, MAX_ATTEMPTS};
+use crate::types::{ConsumerId, FetchedRecord, PartitionId, ProducerId, Start};
 use explainer::words::count;
 use explainer::{Percent, Tone};
 
@@ -31,11 +31,12 @@ impl Observation<'_> {
     pub(in crate::observer) fn caption_skipped(
         &mut self,
         who: ConsumerId,
-        partition: PartitionId,
+        claim: &Claim,
         first: u64,
         records: u64,
     ) {
-        let why = if self.has_no_commit(partition) {
+        let partition = claim.partition;
+        let why = if claim.start == Start::Reset {
             "The group has no committed offset there, auto.offset.reset is latest"
         } else {
             "They were committed before they were processed"

@@ -103,6 +103,8 @@ struct Config {
     session_timeout: Micros,
     /// How long a leader waits before it answers a follower's fetch.
     follower_delay: Micros,
+    /// How many records of one partition fit into `replica.fetch.max.bytes`.
+    fetch_limit: u64,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

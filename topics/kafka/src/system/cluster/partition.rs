@@ -6,6 +6,7 @@
 use crate::model::Tp;
 use crate::settings::OffsetReset;
 use crate::types::{BrokerId, Record, RecordId};
+use sim::Micros;
 use sim::cow_vec::ChunkedVec;
 
 /// A checkpoint of the run copies up to this many entries at the end of each log.
@@ -62,6 +63,10 @@ pub struct Follower {
     pub caught_up: bool,
     /// Whether the leader's next answer to the replica will have new records of this partition.
     pub(super) is_queued: bool,
+    /// Until then, the replica is still fetching an entry that exceeds `replica.fetch.max.bytes`.
+    pub(super) busy_until: Micros,
+    /// How many of that entry's records count against the limit of the next response.
+    pub(super) excess: u64,
     /// Records that this replica has but the leader lacks, starting at the replica's offset in
     /// `Partition::ends`. They are truncated when the replica starts following a leader.
     pub divergent: Vec<Record>,
@@ -149,9 +154,21 @@ impl Partition {
         self.log.get(self.index_of(offset)).copied()
     }
 
-    /// The offset that lies `entries` entries after another, or the end of the log.
-    pub(super) fn offset_after(&self, offset: u64, entries: usize) -> u64 {
-        self.log.get(self.index_of(offset) + entries).map_or(self.end, |entry| entry.offset)
+    /// The last entry that consumers may read.
+    pub fn newest_readable(&self) -> Option<Record> {
+        self.record(self.high_watermark.checked_sub(1)?)
+    }
+
+    /// An entry arrives at once, but stands for records that come one by one. This is how long
+    /// after its first record the one at `index` would have come, at the partition's average rate.
+    pub fn time_within_entry(&self, index: u64) -> Micros {
+        let last_append = self.log.last().map_or(0, |entry| entry.at);
+        index * last_append / self.record_count().max(1)
+    }
+
+    /// The end of the entries that have the records below `offset`, or the end of the log.
+    pub(super) fn end_of_entries(&self, offset: u64) -> u64 {
+        self.record(offset - 1).map_or(self.end, |entry| entry.end())
     }
 
     /// The broker's index in the partition's list of replicas; `None` if the broker has no replica.

@@ -10,7 +10,7 @@
 //! 2. The leader sends them (`respond`), and the follower stores them (`follower_received`).
 //! 3. The next fetch tells the leader how far the follower has come (`follower_fetched_again`).
 
-use super::{Cluster, ClusterMessage, report};
+use super::{Cluster, ClusterMessage, Config, report};
 use crate::system::network::{Message, Network, News};
 use crate::system::producer::ProducerMessage;
 use crate::system::report::ClusterReport;
@@ -19,9 +19,6 @@ use explainer::impossible;
 use sim::{Micros, SECOND};
 use std::rc::Rc;
 
-/// How many entries of one partition a leader sends in one response to a fetch, at most. Kafka's
-/// limit is `replica.fetch.max.bytes`, 1 MiB, and a simulated record has 1 KiB.
-const MAX_FETCH_ENTRIES: usize = 1_024;
 /// `replica.lag.time.max.ms`: a follower that lags for longer is removed from the ISR.
 const MAX_FOLLOWER_LAG: Micros = 30 * SECOND;
 /// Leaders look for such followers twice in that time.
@@ -128,25 +125,39 @@ impl Cluster {
     /// The leader answers a follower's fetch.
     pub(super) fn respond(&mut self, id: LinkId, net: &mut Network) {
         if !self.serves(id.leader) || !self.serves(id.follower) {
-            return self.stop_link(id);
+            return self.stop_link(id, net);
         }
 
-        let link = self.fill_response(id);
+        let due = self.response_due(id);
+        if due > net.now() {
+            return net.schedule(due, Message::Cluster(ClusterMessage::Respond(id)));
+        }
+
+        let link = self.fill_response(id, net);
         link.is_busy = !link.response.is_empty();
         if link.is_busy {
             net.send(Message::Cluster(ClusterMessage::Fetched(id)));
         }
     }
 
+    /// The earliest time at which a leader may send all of a link's queued partitions.
+    fn response_due(&mut self, id: LinkId) -> Micros {
+        let index = self.link_index(id);
+        let queued = self.links[index].queued_partitions.iter();
+        let followers = queued.filter_map(|queued| self.partition(*queued).follower(id.follower));
+        followers.map(|follower| follower.busy_until).fold(0, Micros::max)
+    }
+
     /// Drops the pending fetch between a leader and a follower, because one of them is down.
-    fn stop_link(&mut self, id: LinkId) {
-        let link = self.fill_response(id);
+    fn stop_link(&mut self, id: LinkId, net: &Network) {
+        let link = self.fill_response(id, net);
         link.is_busy = false;
         link.response.clear();
     }
 
     /// Replaces a link's response by one about its queued partitions, and returns the link.
-    fn fill_response(&mut self, link_id: LinkId) -> &mut Link {
+    fn fill_response(&mut self, link_id: LinkId, net: &Network) -> &mut Link {
+        let Config { fetch_limit, follower_delay, .. } = self.config;
         let index = self.link_index(link_id);
         let link = &mut self.links[index];
         link.response.clear();
@@ -162,7 +173,17 @@ impl Cluster {
             };
             partition.followers[replica].is_queued = false;
 
-            let end = partition.offset_after(partition.ends[replica], MAX_FETCH_ENTRIES);
+            // An entry is never divided. What a response has too much is taken from the next ones.
+            let room = fetch_limit - partition.followers[replica].excess;
+            let limit = partition.ends[replica] + room;
+            let end = partition.end_of_entries(limit);
+            let excess = end.saturating_sub(limit);
+            let follower = &mut partition.followers[replica];
+            follower.excess = excess % fetch_limit;
+            if excess >= fetch_limit {
+                let fetches = 1 + excess / fetch_limit;
+                follower.busy_until = net.now() + fetches * (net.round_trip() + follower_delay);
+            }
             link.response.push(PartitionResponse {
                 partition: id,
                 leader_epoch: partition.leader_epoch,
@@ -177,7 +198,7 @@ impl Cluster {
     /// The leader's records have reached the follower, which fetches again.
     pub(super) fn follower_received(&mut self, id: LinkId, net: &mut Network) {
         if !self.serves(id.follower) {
-            return self.stop_link(id);
+            return self.stop_link(id, net);
         }
 
         let index = self.link_index(id);
@@ -193,7 +214,7 @@ impl Cluster {
         if self.serves(id.leader) {
             net.send(Message::Cluster(ClusterMessage::FetchedAgain(id, 0)));
         } else {
-            self.stop_link(id);
+            self.stop_link(id, net);
         }
     }
 
@@ -201,7 +222,7 @@ impl Cluster {
     /// `position` in that response, and leaves the next one to another message.
     pub(super) fn follower_fetched_again(&mut self, id: LinkId, position: u16, net: &mut Network) {
         if !self.serves(id.leader) {
-            return self.stop_link(id);
+            return self.stop_link(id, net);
         }
         let index = self.link_index(id);
         // A link that was stopped meanwhile has no response.

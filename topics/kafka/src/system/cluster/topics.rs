@@ -92,6 +92,7 @@ impl Cluster {
                 unclean_election: settings.unclean_election,
                 session_timeout: settings.broker_session_timeout.micros(),
                 follower_delay: settings.follower_delay.micros(),
+                fetch_limit: settings.records_in(settings.replica_fetch_bytes),
             },
             links: Vec::new(),
             is_check_scheduled: false,

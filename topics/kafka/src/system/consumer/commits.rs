@@ -11,7 +11,7 @@ use crate::settings::{Commit, OffsetReset, Settings};
 use crate::system::Context;
 use crate::system::coordinator::{CommitRequest, CoordinatorRequest};
 use crate::system::report::ConsumerReport;
-use crate::types::{PartitionId, Phase};
+use crate::types::{PartitionId, Phase, Start};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum CommitCall {
@@ -230,6 +230,7 @@ impl Consumer {
             if let Some(claim) = self.claim_mut(partition) {
                 claim.position = claim.position.min(start);
                 claim.done = claim.done.min(start);
+                claim.start = Start::FailedCommit;
             }
         }
     }

@@ -5,19 +5,17 @@
 //! A *claim* is a partition that the consumer considers its own. Its *position* is the offset of
 //! the next record that a poll will return.
 
-use super::large_runs::{fetch_limit, leading_records};
+use super::large_runs::{leading_records, most_merged_fetches, time_until_next_fetch};
 use super::{Claim, Consumer, Step};
 use crate::settings::Settings;
 use crate::system::Context;
 use crate::system::cluster::Cluster;
 use crate::system::report::ConsumerReport;
-use crate::types::{BrokerId, FetchedRecord, PartitionId};
+use crate::types::{BrokerId, FetchedRecord, PartitionId, Start};
 use sim::{MS, Micros};
 use std::collections::VecDeque;
 use std::ops::Range;
 
-/// `max.partition.fetch.bytes` is 1 MiB, and a simulated record has 1 KiB.
-pub(super) const MAX_PARTITION_RECORDS: u64 = 1_024;
 /// `fetch.max.wait.ms`: how long a broker holds a fetch for which it has no records.
 const MAX_WAIT: Micros = 500 * MS;
 
@@ -30,8 +28,19 @@ pub struct FetchedRange {
     offsets: Range<u64>,
 }
 
+/// What a consumer's last fetch at one broker means for its next one.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+struct NextFetch {
+    /// The first partition for which the last response had no room. It is served first.
+    first_partition: PartitionId,
+    /// In a large run, the fetch leaves no earlier than this. See `time_until_next_fetch`.
+    not_before: Micros,
+}
+
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Fetcher {
+    /// Indexed by `BrokerId`.
+    next: Vec<NextFetch>,
     /// The brokers to which a fetch, or from which its response, is on its way.
     in_flight: Vec<BrokerId>,
     /// The brokers that hold a fetch until they have a record.
@@ -42,6 +51,13 @@ pub(super) struct Fetcher {
 }
 
 impl Fetcher {
+    fn next_at(&mut self, broker: BrokerId) -> &mut NextFetch {
+        if self.next.len() <= broker.index() {
+            self.next.resize(broker.index() + 1, NextFetch::default());
+        }
+        &mut self.next[broker.index()]
+    }
+
     fn may_fetch_from(&self, broker: BrokerId) -> bool {
         !self.in_flight.contains(&broker)
             && !self.waiting.contains(&broker)
@@ -75,7 +91,8 @@ impl Consumer {
             {
                 self.process.fetcher.in_flight.push(broker);
                 self.report(ConsumerReport::Fetch(broker), cx);
-                self.schedule(cx.now + cx.net.latency(), Step::FetchArrived(broker), cx);
+                let leaves = self.process.fetcher.next_at(broker).not_before.max(cx.now);
+                self.schedule(leaves + cx.net.latency(), Step::FetchArrived(broker), cx);
             }
         }
     }
@@ -105,21 +122,7 @@ impl Consumer {
     /// The broker answers a fetch with the records that it has. If it has none, the fetch waits
     /// there.
     pub(super) fn answer_fetch(&mut self, broker: BrokerId, cx: &mut Context) {
-        let mut ranges = Vec::new();
-        for claim in self.claims_at(broker, cx.cluster) {
-            let partition = cx.cluster.partition(claim.partition);
-            let limit = claim.position.saturating_add(fetch_limit(cx));
-            let offsets = claim.position..partition.high_watermark.min(limit);
-            if !offsets.is_empty() {
-                ranges.push(FetchedRange {
-                    broker,
-                    partition: claim.partition,
-                    leader_epoch: partition.leader_epoch,
-                    offsets,
-                });
-            }
-        }
-
+        let ranges = self.fill_response(broker, cx);
         let fetcher = &mut self.process.fetcher;
         fetcher.in_flight.retain(|&other| other != broker);
         if ranges.is_empty() {
@@ -129,6 +132,52 @@ impl Consumer {
         let records = ranges.iter().map(|range| range.offsets.end - range.offsets.start).sum();
         self.report(ConsumerReport::Fetched { broker, records }, cx);
         self.schedule(cx.now + cx.net.latency(), Step::Fetched(broker, ranges.into()), cx);
+    }
+
+    /// The records that fit into the response to a fetch, within `max.partition.fetch.bytes` and
+    /// `fetch.max.bytes`.
+    fn fill_response(&mut self, broker: BrokerId, cx: &Context) -> Vec<FetchedRange> {
+        let settings = cx.settings;
+        let partition_limit = settings.records_in(settings.partition_fetch_bytes);
+        let total_limit = settings.records_in(settings.fetch_bytes);
+        let most_fetches = most_merged_fetches(partition_limit.min(total_limit), cx);
+
+        let mut next = *self.process.fetcher.next_at(broker);
+        let first = next.first_partition;
+        let from_first =
+            self.claims_at(broker, cx.cluster).filter(|claim| claim.partition >= first);
+        let others = self.claims_at(broker, cx.cluster).filter(|claim| claim.partition < first);
+
+        let mut ranges = Vec::new();
+        let mut total = 0;
+        let mut fetches = 1;
+        for claim in from_first.chain(others) {
+            let room = most_fetches * total_limit - total;
+            if room == 0 {
+                next.first_partition = claim.partition;
+                break;
+            }
+            let partition = cx.cluster.partition(claim.partition);
+            let readable = partition.high_watermark.saturating_sub(claim.position);
+            let records = readable.min(most_fetches * partition_limit).min(room);
+            if records > 0 {
+                total += records;
+                fetches = fetches.max(records.div_ceil(partition_limit));
+                ranges.push(FetchedRange {
+                    broker,
+                    partition: claim.partition,
+                    leader_epoch: partition.leader_epoch,
+                    offsets: claim.position..claim.position + records,
+                });
+            }
+        }
+
+        if cx.is_large_run && total > 0 {
+            let fetches = fetches.max(total.div_ceil(total_limit));
+            next.not_before = cx.now + cx.net.latency() + time_until_next_fetch(total, fetches, cx);
+        }
+        *self.process.fetcher.next_at(broker) = next;
+        ranges
     }
 
     /// A broker has new records for one of the consumer's partitions.
@@ -176,23 +225,26 @@ impl Consumer {
         {
             let Range { start, end } = range.offsets;
             if !self.is_next_to_read(&range, cx.cluster) {
+                self.process.fetcher.next_at(range.broker).not_before = 0;
                 continue;
             }
+            let mut taken_end = start;
             if batch.is_empty()
-                && let Some(merged) = self.merged_poll_size(range.partition, start..end, cx)
+                && let Some(merged) = self.merged_poll(range.partition, start..end, cx)
             {
-                room = merged;
                 self.process.fetcher.merged_from = Some(range.clone());
+                taken_end = merged.offsets().end;
+                batch.push(merged);
+                room = 0;
             }
 
-            let taken_end = end.min(start.saturating_add(room));
-            room -= taken_end - start;
-            let mut offset = start;
-            while let Some(fetched) = leading_records(range.partition, offset..taken_end, cx) {
-                offset = fetched.offsets().end;
+            let limit = end.min(taken_end.saturating_add(room));
+            room -= limit - taken_end;
+            while let Some(fetched) = leading_records(range.partition, taken_end..limit, cx) {
+                taken_end = fetched.offsets().end;
                 batch.push(fetched);
             }
-            debug_assert_eq!(offset, taken_end, "a log is cut only in a new leader epoch");
+            debug_assert_eq!(taken_end, limit, "a log is cut only in a new leader epoch");
             if let Some(claim) = self.claim_mut(range.partition) {
                 claim.position = taken_end;
             }
@@ -222,6 +274,7 @@ impl Consumer {
             && claim.position > offset
         {
             claim.position = offset;
+            claim.start = Start::Truncated;
             claim.done = claim.done.min(offset);
             self.report(ConsumerReport::Rewound(partition), cx);
         }

@@ -1,10 +1,13 @@
-//! Two shortcuts with which a consumer gets through millions of records in few steps. Neither
-//! changes anything in a small run, where each entry of a log is one record.
+//! Three shortcuts with which a consumer gets through millions of records in few steps. A small
+//! run, where each entry of a log is one record, takes none of them.
 //!
 //! - Consecutive records of one entry are processed in one *step*, with one timer.
 //! - If an entry has more records than `max.poll.records`, the polls that would take them one after
 //!   another are *merged* into one. They would find nothing else to do, because they end before the
-//!   next automatic commit.
+//!   next automatic commit. The newest entry of a log is *fresh*: its records would have arrived
+//!   one by one, so it stands for polls of one record each.
+//! - Fetches that would quickly follow each other are merged, too. The next fetch then waits for as
+//!   long as they would have taken, so their size limits the consumer as it does in a small run.
 //!
 //! A fault must not meet a step, or it would hit thousands of records where it really hits one. So
 //! before a fault, and when the group waits for a poll, `split_work` puts the consumer into the
@@ -12,7 +15,6 @@
 
 use super::Consumer;
 use super::commits::CommitCall;
-use super::fetching::MAX_PARTITION_RECORDS;
 use crate::settings::{Commit, Settings};
 use crate::system::Context;
 use crate::types::{FetchedRecord, PartitionId};
@@ -23,14 +25,33 @@ use std::ops::Range;
 /// progress within a step.
 const LONGEST_STEP: Micros = 500 * MS;
 
-/// The most records of one partition in the response to a fetch. One simulated fetch of a large run
-/// stands for many, so it must not hold the consumer up.
-pub(super) fn fetch_limit(cx: &Context) -> u64 {
-    if !cx.is_large_run {
-        return MAX_PARTITION_RECORDS;
+/// How many fetches of this many records one simulated fetch may stand for.
+pub(super) fn most_merged_fetches(records: u64, cx: &Context) -> u64 {
+    // Polls of small fetches are not full, so merging them would leave out waits for commits.
+    let fills_a_poll = records >= cx.settings.max_poll_records as u64;
+    if !cx.is_large_run || (cx.settings.commit_wait() > 0 && !fills_a_poll) {
+        return 1;
     }
-    let busy_time = 2 * LONGEST_STEP + cx.net.round_trip();
-    MAX_PARTITION_RECORDS.max(busy_time / cx.settings.processing_time)
+    let commit_waits = records * cx.settings.commit_wait() / cx.settings.max_poll_records as u64;
+    let each = cx.net.round_trip() + records * cx.settings.processing_time + commit_waits;
+    (LONGEST_STEP / each).max(1)
+}
+
+/// How long a consumer needs at least for `records` that come in this many `fetches` from one
+/// broker, from the first response until it sends a further fetch.
+///
+/// It sends each fetch when a poll has taken the last records of the previous one. So only the work
+/// on that last batch overlaps with the round trip.
+pub(super) fn time_until_next_fetch(records: u64, fetches: u64, cx: &Context) -> Micros {
+    let settings = cx.settings;
+    let poll_size = settings.max_poll_records as u64;
+    let per_fetch = records.div_ceil(fetches);
+    let full_polls = (per_fetch - 1) / poll_size;
+    let last_batch = per_fetch - full_polls * poll_size;
+
+    let until_last_poll = full_polls * (settings.full_batch_time() + settings.commit_wait());
+    let last_poll = last_batch * settings.processing_time + settings.commit_wait();
+    fetches * until_last_poll + (fetches - 1) * last_poll.max(cx.net.round_trip())
 }
 
 /// The records at the start of `offsets` that belong to one entry; `None` if `offsets` is empty.
@@ -55,55 +76,73 @@ pub(super) fn leading_records(
         count: (offsets.end.min(entry_end) - offsets.start) as u32,
         key: entry.key,
         poison: entry.poison,
+        is_fresh: false,
     })
 }
 
 impl FetchedRecord {
+    /// How many of these records one real poll would have returned.
+    fn poll_size(&self, settings: &Settings) -> u32 {
+        if self.is_fresh { 1 } else { settings.max_poll_records as u32 }
+    }
+
     /// Whether these records stand for several rounds of the poll loop.
     pub(super) fn is_merged(&self, settings: &Settings) -> bool {
-        self.count as usize > settings.max_poll_records && settings.processes_in_poll_loop()
+        self.count > self.poll_size(settings) && settings.processes_in_poll_loop()
     }
 
     /// How long merged polls wait for their commits. The commit after the last batch is simulated,
-    /// and so is left out.
+    /// and so is left out. Batches grow while commits hold a consumer up, so full ones are assumed.
     pub(super) fn merged_commit_waits(&self, settings: &Settings) -> Micros {
         if !self.is_merged(settings) {
             return 0;
         }
         let wait = settings.commit_wait();
         let all = wait * Micros::from(self.count) / settings.max_poll_records as Micros;
-        if settings.commit.follows_batch() { all - wait } else { all }
+        if settings.commit.follows_batch() { all.saturating_sub(wait) } else { all }
     }
 }
 
 impl Consumer {
-    /// How many records a poll takes from the start of `offsets`, if it stands for several polls.
-    pub(super) fn merged_poll_size(
+    /// The records that a poll takes from the start of `offsets`, if it stands for several polls.
+    pub(super) fn merged_poll(
         &self,
         id: PartitionId,
         offsets: Range<u64>,
         cx: &Context,
-    ) -> Option<u64> {
+    ) -> Option<FetchedRecord> {
         if !cx.is_large_run {
             return None;
         }
         let settings = cx.settings;
-        let records = leading_records(id, offsets, cx)?;
-        if self.may_be_slow(&records, settings) {
-            return None;
-        }
+        let mut records = leading_records(id, offsets, cx)?;
+        let newest = cx.cluster.partition(id).newest_readable();
+        records.is_fresh = newest.is_some_and(|it| it.id == records.record && it.count > 1);
 
-        let mut time = LONGEST_STEP;
-        if settings.commit.has_timer()
-            && settings.processes_in_poll_loop()
-            && self.process.connected
-        {
-            time = time.min(self.process.next_commit.saturating_sub(cx.now));
+        let poll_size = records.poll_size(settings);
+        let batch_time = settings.full_batch_time() + settings.commit_wait();
+        let in_time =
+            self.undisturbed_time(&records, cx) * settings.max_poll_records as u64 / batch_time;
+        records.count = records.count.min(in_time.max(1) as u32);
+        if records.is_fresh || records.count > poll_size { Some(records) } else { None }
+    }
+
+    /// For how long the polls of these records would find nothing else to do.
+    fn undisturbed_time(&self, records: &FetchedRecord, cx: &Context) -> Micros {
+        let settings = cx.settings;
+        if self.may_be_slow(records, settings) || self.is_commit_blocked(settings) {
+            return 0;
         }
-        let poll_size = settings.max_poll_records as u64;
-        let in_time = time * poll_size / (settings.full_batch_time() + settings.commit_wait());
-        let size = in_time.min(records.count.into());
-        if size > poll_size { Some(size) } else { None }
+        let commits_in_poll = settings.commit.has_timer() && settings.processes_in_poll_loop();
+        if commits_in_poll && self.process.connected {
+            return LONGEST_STEP.min(self.process.next_commit.saturating_sub(cx.now));
+        }
+        LONGEST_STEP
+    }
+
+    /// Whether the commit of the next batch would wait until a coordinator is found.
+    fn is_commit_blocked(&self, settings: &Settings) -> bool {
+        settings.commit_wait() > 0 && !self.process.connected
     }
 
     /// Whether the first of these records will take longer than the others.
@@ -145,7 +184,8 @@ impl Consumer {
     }
 
     pub(super) fn split_work_if_poll_is_awaited(&mut self, cx: &mut Context) {
-        if self.has_group_news() || self.process.closing || self.process.lost_membership {
+        let must_stop = self.process.closing || self.process.lost_membership;
+        if must_stop || self.has_group_news() || self.is_commit_blocked(cx.settings) {
             self.split_work(cx);
         }
     }
@@ -164,7 +204,7 @@ impl Consumer {
         let start_of = |record: u32| began + (ends - began) * u64::from(record) / count;
         let done = ((cx.now - began) * count / (ends - began)).min(count - 1) as u32;
 
-        let done_in_this_poll = done % cx.settings.max_poll_records as u32;
+        let done_in_this_poll = done % step.poll_size(cx.settings);
         let (earlier_polls, mut rest) = step.split_at(done - done_in_this_poll);
         if earlier_polls.count > 0 {
             self.apply_result(earlier_polls, cx);
@@ -201,7 +241,7 @@ impl Consumer {
         records: FetchedRecord,
         settings: &Settings,
     ) -> FetchedRecord {
-        let (kept, later) = records.split_at(records.count.min(settings.max_poll_records as u32));
+        let (kept, later) = records.split_at(records.count.min(records.poll_size(settings)));
         if later.count > 0
             && let Some(claim) = self.claim_mut(later.partition)
         {

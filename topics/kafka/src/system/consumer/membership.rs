@@ -17,7 +17,7 @@ use crate::system::cluster::Cluster;
 use crate::system::coordinator::CoordinatorRequest;
 use crate::system::owners::Change;
 use crate::system::report::ConsumerReport;
-use crate::types::{PartitionId, Phase, TopicId};
+use crate::types::{PartitionId, Phase, Start, TopicId};
 use sim::{Micros, trace};
 
 impl Consumer {
@@ -127,19 +127,25 @@ impl Consumer {
         self.process.fetcher.cancel_waiting();
         let mut begun = Vec::new();
         for &(partition, committed) in offsets {
-            let start = match committed {
-                // The log may have been truncated below the committed offset.
-                Some(offset) => offset.min(cx.offsets.of(partition).truncated_at.unwrap_or(offset)),
-                None => cx.cluster.partition(partition).reset_offset(cx.settings.reset),
+            let truncated_at = cx.offsets.of(partition).truncated_at;
+            let (offset, start) = match (committed, truncated_at) {
+                (Some(offset), Some(end)) if end < offset => (end, Start::Truncated),
+                (Some(offset), _) => (offset, Start::Committed),
+                (None, _) => {
+                    (cx.cluster.partition(partition).reset_offset(cx.settings.reset), Start::Reset)
+                }
             };
             // Meanwhile, the partition may have been revoked, or another response may have made it
             // ready.
-            if self.on_offset(partition, start) {
-                begun.push((partition, start));
+            if self.on_offset(partition, offset)
+                && let Some(claim) = self.claim_mut(partition)
+            {
+                claim.start = start;
+                begun.push(*claim);
             }
         }
 
-        let partitions = begun.iter().map(|&(partition, _)| partition).collect();
+        let partitions = begun.iter().map(|claim| claim.partition).collect();
         self.notify_owners(Change::Begins, partitions, cx);
         self.report(ConsumerReport::Began(begun), cx);
         self.poll_soon(cx);

@@ -307,7 +307,9 @@ impl Consumer {
 
     fn finish_closing(&mut self, cx: &mut Context) {
         let restart_after = self.process.restarts_after;
-        self.report(ConsumerReport::Closed, cx);
+        let was_member = self.epoch > 0 && !self.process.lost_membership;
+        let was_connected = self.process.connected;
+        self.report(ConsumerReport::Closed { was_member, was_connected }, cx);
         self.leave_group(cx);
         if self.instance.is_some() {
             // The group considers a static member the owner of its partitions until its session

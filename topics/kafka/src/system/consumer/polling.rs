@@ -41,8 +41,9 @@ impl Consumer {
         }
         self.report(ConsumerReport::Polled, cx);
 
-        // With KIP-848 in Kafka 4.3, every second poll of a backlog only empties the buffer. It
-        // restarts no timer, and starts neither an automatic commit nor a reconciliation.
+        // With KIP-848 in Kafka 4.2.0 to 4.4.0, every second poll of a backlog only empties the
+        // buffer (KAFKA-21808). It restarts no timer, and starts neither an automatic commit nor a
+        // reconciliation.
         let only_empties_buffer = std::mem::take(&mut self.process.may_bypass_thread)
             && self.process.fetcher.has_records()
             && !self.process.closing

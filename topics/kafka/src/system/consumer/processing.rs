@@ -11,7 +11,7 @@ use crate::system::Context;
 use crate::system::cluster::{Cluster, ClusterMessage};
 use crate::system::network::Message;
 use crate::system::report::{ConsumerReport, Outcome, Report};
-use crate::types::{FetchedRecord, PartitionId, Record, Role};
+use crate::types::{FetchedRecord, PartitionId, Record, Role, Start};
 use explainer::{Percent, impossible};
 use sim::{MS, Micros, SECOND};
 
@@ -28,18 +28,9 @@ pub struct Work {
     pub appended: Option<Micros>,
     /// How often processing it has failed before.
     pub failed: u8,
-}
-
-impl Work {
-    fn of(fetched: FetchedRecord, cluster: &Cluster) -> Work {
-        match cluster.partition(fetched.partition).record(fetched.offset) {
-            Some(stored) if stored.id == fetched.record => {
-                Work { fetched, appended: Some(stored.at), failed: stored.failed }
-            }
-            // An election has replaced the log since the fetch.
-            _ => Work { fetched, appended: None, failed: 0 },
-        }
-    }
+    pub is_duplicate: bool,
+    /// `None` if the consumer has given up the partition meanwhile.
+    pub start: Option<Start>,
 }
 
 impl FetchedRecord {
@@ -50,6 +41,19 @@ impl FetchedRecord {
 }
 
 impl Consumer {
+    fn work_on(&self, fetched: FetchedRecord, cluster: &Cluster) -> Work {
+        // An election may have replaced the log since the fetch.
+        let at_offset = cluster.partition(fetched.partition).record(fetched.offset);
+        let stored = at_offset.filter(|stored| stored.id == fetched.record);
+        Work {
+            fetched,
+            appended: stored.map(|stored| stored.at),
+            failed: stored.map_or(0, |stored| stored.failed),
+            is_duplicate: stored.is_some_and(|stored| stored.is_duplicate),
+            start: self.claim(fetched.partition).map(|claim| claim.start),
+        }
+    }
+
     /// Begins to process the next fetched record, if there is one. Then polls as soon as the
     /// polling thread is free.
     pub(super) fn process_next(&mut self, cx: &mut Context) {
@@ -72,7 +76,7 @@ impl Consumer {
         let extra_time = std::mem::take(&mut self.process.extra_time);
         let commit_waits = fetched.merged_commit_waits(cx.settings);
         let mut duration = random_processing_time(fetched.count, cx) + commit_waits + extra_time;
-        let is_retry = fetched.poison && Work::of(fetched, cx.cluster).failed > 0;
+        let is_retry = fetched.poison && self.work_on(fetched, cx.cluster).failed > 0;
         if is_retry {
             duration = duration.max(MS);
         }
@@ -124,7 +128,7 @@ impl Consumer {
 
         if fetched.blocks(cx.settings) {
             // The consumer tries the same record again, and the records behind it wait.
-            let work = Work::of(fetched, cx.cluster);
+            let work = self.work_on(fetched, cx.cluster);
             self.report(ConsumerReport::Attempted(work, Outcome::Blocked), cx);
             return self.set_record_timer(cx.now, cx.now + RETRY_INTERVAL, cx);
         }
@@ -139,7 +143,7 @@ impl Consumer {
 
     /// Moves the consumer's progress past a record that is processed, or has failed for good.
     pub(super) fn apply_result(&mut self, fetched: FetchedRecord, cx: &mut Context) {
-        let work = Work::of(fetched, cx.cluster);
+        let work = self.work_on(fetched, cx.cluster);
         self.process.uncommitted = self.process.uncommitted.saturating_add(fetched.count);
         let is_still_in_log = work.appended.is_some();
         if is_still_in_log && let Some(claim) = self.claim_mut(fetched.partition) {
@@ -198,7 +202,8 @@ fn forward_failed(work: Work, cx: &mut Context) -> Option<PartitionId> {
     let destination = *topic.partitions.get(source_index % topic.partitions.len().max(1))?;
 
     let FetchedRecord { record: id, count, key, .. } = work.fetched;
-    let record = Record { id, count, offset: 0, key, poison: true, at: cx.now, failed };
+    let record =
+        Record { id, count, key, poison: true, at: cx.now, failed, ..Record::BEFORE_THE_RUN };
     cx.net.send(Message::Cluster(ClusterMessage::Forward(destination, record)));
     Some(destination)
 }

@@ -8,7 +8,7 @@ use super::fetching::Fetcher;
 use super::transactions::OpenResult;
 use crate::group::types::{Id, JoinAnswer, Partitions};
 use crate::settings::Settings;
-use crate::types::{ConsumerId, FetchedRecord, PartitionId, Phase, SlowRecord, TopicId};
+use crate::types::{ConsumerId, FetchedRecord, PartitionId, Phase, SlowRecord, Start, TopicId};
 use sim::{Micros, SECOND};
 use std::collections::VecDeque;
 
@@ -69,6 +69,7 @@ pub struct Claim {
     pub paused: bool,
     /// Whether the consumer knows the offset at which it begins to read the partition.
     pub ready: bool,
+    pub start: Start,
 }
 
 /// The client library's flags and timers. Each process of a consumer begins with new ones.
@@ -152,7 +153,14 @@ pub struct Process {
 
 impl Claim {
     pub(super) fn starting_at(partition: PartitionId, offset: u64) -> Claim {
-        Claim { partition, position: offset, done: offset, paused: false, ready: true }
+        Claim {
+            partition,
+            position: offset,
+            done: offset,
+            paused: false,
+            ready: true,
+            start: Start::Committed,
+        }
     }
 }
 

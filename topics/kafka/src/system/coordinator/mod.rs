@@ -140,7 +140,7 @@ impl Coordinator {
 
         let removed: Rc<[Id]> = fired.removed.into();
         net.deliver_now(Message::Owners(OwnersMessage::Evicted(removed.clone())));
-        report(net, GroupReport::TimerFired { timer: fired.timer, removed, before });
+        report(net, GroupReport::TimerFired { reason: fired.reason, removed, before });
         for (token, response) in fired.answers {
             Connection::from_token(token).reply(CoordinatorReply::Group(response), None, net);
         }

@@ -24,7 +24,9 @@ const BATCHES_PER_PARTITION: u64 = 2;
 const FEWEST_BATCHES: u64 = 100;
 const MOST_BATCHES: u64 = 1_000;
 /// The limit for a whole run, which decides its time and memory.
-const MOST_BATCHES_IN_RUN: u64 = 120_000;
+const MOST_ENTRIES_IN_RUN: u64 = 120_000;
+/// Those entries are enough for this much traffic. With more, they would be too large.
+const LONGEST_TRAFFIC: Micros = 3_600 * SECOND;
 
 /// 2³² divided by the golden ratio. Of all steps around a circle, this one spreads its points most
 /// evenly.
@@ -32,6 +34,8 @@ const GOLDEN_STEP: u32 = 0x9E37_79B9;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Batches {
+    /// How many entries the whole run may have.
+    pub most_entries: u64,
     /// The records in a batch at the present rate; `None` while records are made one by one.
     size: Option<u32>,
     /// The largest `size` so far.
@@ -47,6 +51,10 @@ pub struct Batches {
 }
 
 impl Batches {
+    pub(super) fn new() -> Batches {
+        Batches { most_entries: MOST_ENTRIES_IN_RUN, ..Batches::default() }
+    }
+
     pub(super) fn sort_keys(&mut self, cx: &Context) {
         let Some((_, topic)) = cx.cluster.source_topics().next() else { return };
         if self.size.is_none() {
@@ -61,28 +69,52 @@ impl Batches {
     }
 }
 
-/// How many batches a second a run can afford.
-fn affordable_batches(cx: &Context) -> u64 {
+/// How many batches a second a run would need to be accurate.
+fn wanted_batches(cx: &Context) -> u64 {
     let mut used_partitions = cx.cluster.source_partition_count() as u64;
     if cx.settings.keys > 0 {
         let topics = cx.cluster.source_topics().count() as u64;
         used_partitions = used_partitions.min(topics * u64::from(cx.settings.keys));
     }
-    let wanted = (BATCHES_PER_PARTITION * used_partitions).clamp(FEWEST_BATCHES, MOST_BATCHES);
-    wanted.min(MOST_BATCHES_IN_RUN / cx.settings.production_time.0)
+    (BATCHES_PER_PARTITION * used_partitions).clamp(FEWEST_BATCHES, MOST_BATCHES)
 }
 
 impl Producers {
+    fn entries_left(&self) -> u64 {
+        self.batches.most_entries.saturating_sub(self.next_record.into())
+    }
+
+    /// For how much longer the producers can go on.
+    pub(super) fn longest_affordable_time(&self) -> Micros {
+        LONGEST_TRAFFIC * self.entries_left() / self.batches.most_entries
+    }
+
+    /// How many batches a second the rest of the run can afford.
+    fn affordable_batches(&self, cx: &Context) -> u32 {
+        let entries_per_batch = if cx.settings.poison_share > Percent(0) { 2 } else { 1 };
+        let time_left = self.until.saturating_sub(cx.now).max(1);
+        let affordable = self.entries_left() * SECOND / time_left / entries_per_batch;
+        affordable.min(wanted_batches(cx)).max(1) as u32
+    }
+
     /// The number of records in an entry at the present rate.
     fn entry_size(&self, cx: &Context) -> u32 {
         let is_small_so_far = self.rate <= HIGHEST_SINGLE_RATE && self.next_record < SINGLE_RECORDS;
         let needed =
-            if is_small_so_far { 1 } else { self.rate.div_ceil(affordable_batches(cx) as u32) };
+            if is_small_so_far { 1 } else { self.rate.div_ceil(self.affordable_batches(cx)) };
         needed.max(cx.settings.least_entry_size)
     }
 
     pub(super) fn has_outgrown_single_records(&self, cx: &Context) -> bool {
-        self.next_record == SINGLE_RECORDS && self.entry_size(cx) > 1
+        self.next_record >= SINGLE_RECORDS && self.entry_size(cx) > 1
+    }
+
+    /// Adapts the size of further batches to the time that is left, if there are batches.
+    pub(super) fn resize_batches(&mut self, cx: &Context) {
+        if self.batches.size.is_some() {
+            self.batches.size = Some(self.entry_size(cx));
+            self.batches.largest_size = self.batches.largest_size.max(self.batches.size);
+        }
     }
 
     /// Makes the records in batches from now on, if the run is large. Returns whether it is.

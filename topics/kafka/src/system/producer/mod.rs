@@ -23,10 +23,9 @@ use explainer::{Percent, impossible};
 use queue::SendQueue;
 use sim::{Micros, SECOND};
 
-/// How many records without a key go to one partition before the producer picks another (KIP-794).
-/// Kafka switches after `batch.size`, which is 16 KiB, and a simulated record has 1 KiB.
-const UNKEYED_BATCH: u8 = 16;
-
+/// `batch.size`: how many bytes of records without a key go to one partition before the producer
+/// picks another (KIP-794).
+const UNKEYED_BATCH_BYTES: u32 = 16 << 10;
 const NO_KEY: KeyId = 0;
 /// The key that can be made more frequent than all others.
 pub const HOT_KEY: KeyId = 1;
@@ -36,6 +35,8 @@ pub enum ProducerMessage {
     Start,
     /// All producers together make this many records per second.
     SetRate(u32),
+    /// Producers stop at this time, but not before the end of their production time.
+    StopAt(Micros),
     /// This percentage of the records gets the hot key.
     SetHotShare(u32),
     /// The producer makes a record.
@@ -93,7 +94,7 @@ struct KnownTopic {
     /// The partition that currently gets the records without a key.
     sticky_partition: PartitionId,
     /// How many more of them go there.
-    sticky_records_left: u8,
+    sticky_records_left: u64,
 }
 
 /// The text of a key: `k1`, `k2` ….
@@ -126,7 +127,7 @@ impl Producers {
             hot_key_percent: hot_key_percent as u32,
             until: settings.production_time.micros(),
             next_record: 0,
-            batches: Batches::default(),
+            batches: Batches::new(),
         }
     }
 
@@ -134,6 +135,7 @@ impl Producers {
         match message {
             ProducerMessage::Start => self.start(cx),
             ProducerMessage::SetRate(rate) => self.set_rate(rate, cx),
+            ProducerMessage::StopAt(time) => self.stop_at(time, cx),
             ProducerMessage::SetHotShare(percent) => self.hot_key_percent = percent,
             ProducerMessage::Make(id) => self.make_record(id, cx),
             ProducerMessage::MakeBatch => {
@@ -180,6 +182,16 @@ impl Producers {
         self.reschedule_records(cx);
     }
 
+    /// Producers that have stopped do not start again.
+    fn stop_at(&mut self, time: Micros, cx: &mut Context) {
+        if cx.now >= self.until {
+            return;
+        }
+        let time = time.min(cx.now + self.longest_affordable_time());
+        self.until = time.max(cx.settings.production_time.micros());
+        self.resize_batches(cx);
+    }
+
     /// Draws the time of each producer's next record anew, for the current rate.
     fn reschedule_records(&mut self, cx: &mut Context) {
         use ProducerMessage::{Make, MakeBatch};
@@ -199,12 +211,15 @@ impl Producers {
         let mean_gap = SECOND as f64 * self.all.len() as f64 / f64::from(self.rate.max(1));
         let gap = -libm::log(cx.random.arrivals.unit()) * mean_gap;
         let next = cx.now + gap as Micros;
-        if self.rate > 0 && next < self.until {
+        if self.rate > 0 && cx.now < self.until {
             cx.net.schedule(next, Message::Producers(ProducerMessage::Make(id)));
         }
     }
 
     fn make_record(&mut self, id: ProducerId, cx: &mut Context) {
+        if cx.now >= self.until {
+            return;
+        }
         if self.has_outgrown_single_records(cx) {
             return self.reschedule_records(cx);
         }
@@ -335,7 +350,7 @@ impl Producer {
 
         if known.sticky_records_left == 0 {
             known.sticky_partition = random_partition(partitions, cx)?;
-            known.sticky_records_left = UNKEYED_BATCH;
+            known.sticky_records_left = cx.settings.records_in(UNKEYED_BATCH_BYTES);
         }
         known.sticky_records_left -= 1;
         Some(known.sticky_partition)

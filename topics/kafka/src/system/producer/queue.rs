@@ -180,10 +180,11 @@ impl SendQueue {
                 outcome.recognised += count;
                 offset
             } else {
-                if earlier_offset.is_some() {
+                let record = Record { is_duplicate: earlier_offset.is_some(), ..pending.record };
+                if record.is_duplicate {
                     outcome.copies += count;
                 }
-                let append = ClusterMessage::Append(self.partition, pending.record);
+                let append = ClusterMessage::Append(self.partition, record);
                 cx.net.deliver_now(Message::Cluster(append));
                 next_offset += count;
                 next_offset - count
