@@ -148,13 +148,13 @@ impl World {
     /// The part of `total` that the latest change has given to other servers.
     pub fn moved(&self) -> u64 {
         match &self.ranges {
-            Some(ranges) => ranges.streamed_bytes(),
+            Some(ranges) => ranges.streamed_bytes() - ranges.restarted_bytes,
             None => self.change.as_ref().map_or(0, |change| u64::from(change.moved)),
         }
     }
 
     /// What the latest handover sends. Unlike `moved`, this leaves out lost keys, and includes the
-    /// keys of an earlier handover that was interrupted.
+    /// data of an earlier handover that was interrupted.
     pub fn copied(&self) -> u64 {
         match &self.ranges {
             Some(ranges) => ranges.streamed_bytes(),
@@ -162,10 +162,13 @@ impl World {
         }
     }
 
-    /// The number of changes that `copied` is for, if there are several. Bytes are always for one
-    /// change, because Cassandra streams for one node at a time.
+    /// The number of changes that `copied` is for, if there are several. Cassandra streams for one
+    /// node at a time, so bytes are for several changes only if a crash has restarted streams.
     pub fn merged_changes(&self, change: &Change) -> Option<u32> {
-        let is_merged = change.changes_in_handover > 1 && self.ranges.is_none();
+        let is_merged = match &self.ranges {
+            Some(ranges) => ranges.restarted_bytes > 0,
+            None => change.changes_in_handover > 1,
+        };
         is_merged.then_some(change.changes_in_handover)
     }
 

@@ -66,6 +66,12 @@ impl World {
         }
     }
 
+    /// Whether bounded loads would give a key another owner under the present requests.
+    pub(super) fn load_bound_moves_keys(&self) -> bool {
+        let bounded = self.place_with_bounded_loads();
+        bounded.is_some_and(|bounded| self.find_owners(Some(&bounded)) != *self.owners)
+    }
+
     /// `None` unless the run has bounded loads. Keys are placed in the order of their ids.
     fn place_with_bounded_loads(&self) -> Option<Bounded> {
         let setup = &self.setup;

@@ -4,7 +4,7 @@
 use crate::amounts::{Unit, rate_text, time_text};
 use crate::cassandra::rack_name;
 use crate::cassandra::ranges::Ranges;
-use crate::change::{Cause, Change, Takeover};
+use crate::change::{Cause, Change, Loss, Takeover};
 use crate::servers::NO_SERVER;
 use crate::settings::KeyPlacement;
 use crate::subjects;
@@ -12,6 +12,8 @@ use crate::world::World;
 use explainer::words::{count, number, percent, whole_percent};
 use explainer::{Tone, impossible};
 use sim::Micros;
+
+const NOTHING_STREAMED: &str = "Nothing has to be streamed for this change.";
 
 struct Caption {
     /// What has happened.
@@ -103,16 +105,15 @@ impl World {
         )
     }
 
-    /// Logs a change. `old_owners` is the value of `owners` before it, and `newly_lost` is what it
-    /// has added to `lost_amount`.
-    pub(super) fn announce_change(&mut self, change: &Change, old_owners: &[u16], newly_lost: u64) {
+    /// Logs a change. `old_owners` is the value of `owners` before it.
+    pub(super) fn announce_change(&mut self, change: &Change, old_owners: &[u16], loss: &Loss) {
         let id = change.cause.server();
         let name = self.server_name(id);
 
         let Caption { head, text, tone } = match change.cause {
             Cause::Join(_) => self.join_caption(change, old_owners),
             Cause::Leave(_) => self.leave_caption(id, old_owners),
-            Cause::Crash(_) | Cause::Overload(_) => self.failure_caption(change, newly_lost),
+            Cause::Crash(_) | Cause::Overload(_) => self.failure_caption(change, loss),
             Cause::Weight(_) => {
                 let weight = self.weight_of(id);
                 Caption::plain(format!("The weight of {name} is now {weight}%."), self.moved_text())
@@ -123,6 +124,11 @@ impl World {
             Cause::HotKey => self.hot_key_caption(),
         };
         self.log_event(change.at, head, text, tone, subjects::server_if_any(id));
+    }
+
+    pub(super) fn announce_hot_key(&mut self, at: Micros) {
+        let Caption { head, text, tone } = self.hot_key_caption();
+        self.log_event(at, head, text, tone, None);
     }
 
     fn join_caption(&self, change: &Change, old_owners: &[u16]) -> Caption {
@@ -202,7 +208,7 @@ impl World {
         Caption { head, text, tone: Tone::Warn }
     }
 
-    fn failure_caption(&self, change: &Change, newly_lost: u64) -> Caption {
+    fn failure_caption(&self, change: &Change, loss: &Loss) -> Caption {
         let servers = self.changed_servers_text(change);
         let head = if matches!(change.cause, Cause::Crash(_)) {
             format!("{servers} crashes.")
@@ -212,9 +218,9 @@ impl World {
             format!("{servers} fail under their load.")
         };
 
-        let is_bad = newly_lost > 0 || self.owners.contains(&NO_SERVER);
+        let is_bad = loss.amount > 0 || self.owners.contains(&NO_SERVER);
         let tone = if is_bad { Tone::Bad } else { Tone::Warn };
-        Caption { head, text: self.failure_text(newly_lost), tone }
+        Caption { head, text: self.failure_text(loss), tone }
     }
 
     /// The servers that have joined, left or failed in a change: “cache-1”, “cache-1 and 2 more”.
@@ -227,7 +233,7 @@ impl World {
     }
 
     /// Where the keys of a failed server go, and how much is lost.
-    fn failure_text(&self, newly_lost: u64) -> String {
+    fn failure_text(&self, loss: &Loss) -> String {
         let unit = self.unit();
         let orphans = self.keys_without_owner() as u64;
         let mut text = if self.live.is_empty() && unit == Unit::Bytes {
@@ -236,7 +242,7 @@ impl World {
             format!("{} no owner now.", keys_have(orphans))
         } else if unit != Unit::Keys {
             self.moved_text()
-        } else if newly_lost > 0 {
+        } else if loss.amount > 0 {
             format!("{} another owner now.", keys_have(self.moved()))
         } else {
             format!("{} another owner now. {}", keys_have(self.moved()), self.unmoved_text())
@@ -249,8 +255,13 @@ impl World {
             text = format!("Nothing moves by itself. After “nodetool removenode”, {text}");
         }
 
-        if newly_lost > 0 {
-            text += &format!(" The failure loses {}.", self.unreplicated_unit().text(newly_lost));
+        let lost_unit = self.unreplicated_unit();
+        if loss.amount > 0 {
+            text += &format!(" The failure loses {}.", lost_unit.text(loss.amount));
+        }
+        if loss.in_transit > 0 {
+            let in_transit = lost_unit.text(loss.in_transit);
+            text += &format!(" That includes {in_transit} still on the way to another server.");
         }
         text
     }
@@ -310,16 +321,31 @@ impl World {
     /// `moved` is an amount in words, such as “646 GB of 6,000 GB”.
     fn streaming_text(&self, moved: &str, ranges: &Ranges) -> String {
         let Some((receiver, rate)) = self.busiest_receiver() else {
-            return "Nothing has to be streamed.".into();
+            return NOTHING_STREAMED.into();
         };
         let senders = count(ranges.senders(), "server");
+        let streams = if ranges.restarted_bytes == 0 {
+            format!("{moved} are streamed, from {senders}.")
+        } else {
+            let own = if self.moved() == 0 {
+                NOTHING_STREAMED.into()
+            } else {
+                format!("{moved} are streamed.")
+            };
+            let restarted = Unit::Bytes.text(ranges.restarted_bytes);
+            let all = Unit::Bytes.text(self.copied());
+            format!(
+                "{own} The interrupted handover starts again, with {restarted}. In all, {all} come \
+                 from {senders}."
+            )
+        };
         let limit = number(self.settings().stream_limit);
         let time = time_text(ranges.streaming_seconds(self.settings().stream_limit));
         let receiver = self.server_name(receiver);
         let rate = rate_text(rate);
         format!(
-            "{moved} are streamed, from {senders}. At {limit}\u{a0}MiB/s for each sender, that \
-             takes at least {time}, and longer if {receiver} cannot receive {rate}."
+            "{streams} At {limit}\u{a0}MiB/s for each sender, that takes at least {time}, and \
+             longer if {receiver} cannot receive {rate}."
         )
     }
 
@@ -335,7 +361,7 @@ impl World {
         let Some(change) = &self.change else {
             return impossible!("only a change starts a handover");
         };
-        let copied = self.copied();
+        let copied = self.sent_in_handover();
         if copied == 0 {
             return;
         }
@@ -349,17 +375,14 @@ impl World {
             }
             (Unit::Replicas, 1) => "1 replica is now on its new server.".into(),
             (Unit::Replicas, _) => format!("{} are now on their new servers.", unit.text(copied)),
-            (Unit::Bytes, _) if change.changes_in_handover > 1 => {
-                format!("For the last change, {} have arrived.", unit.text(copied))
-            }
             (Unit::Bytes, _) => format!("{} have arrived.", unit.text(copied)),
         };
 
-        let merged_changes = self.merged_changes(change);
-        if let Some(changes) = merged_changes {
+        let changes = change.changes_in_handover;
+        if changes > 1 {
             text += &format!(" The handover was for the last {changes} changes together.");
         }
-        let is_join = matches!(change.cause, Cause::Join(_)) && merged_changes.is_none();
+        let is_join = matches!(change.cause, Cause::Join(_)) && changes == 1;
         if is_join && unit == Unit::Bytes {
             text += " The senders free their disks only with “nodetool cleanup”.";
         }

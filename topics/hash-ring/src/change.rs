@@ -1,6 +1,6 @@
-//! A *change* of the cluster: a server joins, leaves, fails, moves or gets another weight, or a key
-//! becomes hot. Each goes through `World::apply_change`, which gives the keys their new owners at
-//! once, measures how many have moved, and starts the handover of their data.
+//! A *change* of the cluster: a server joins, leaves, fails, moves or gets another weight, or a hot
+//! key makes bounded loads move keys. Each goes through `World::apply_change`, which gives the keys
+//! their new owners at once, measures how many have moved, and starts the handover of their data.
 
 use crate::cassandra::ranges::PreviousHandover;
 use crate::handover::Transfer;
@@ -20,7 +20,7 @@ pub enum Cause {
     /// A crash because of too many requests.
     Overload(u16),
     Weight(u16),
-    /// A key has become hot, or has cooled down.
+    /// With bounded loads: keys move because a key has become hot, or has cooled down.
     HotKey,
     /// The reader has moved one of the server's points.
     Move(u16),
@@ -87,6 +87,13 @@ pub struct Takeover {
     pub givers: usize,
 }
 
+/// The data whose last replica a change has taken, in keys or bytes.
+pub struct Loss {
+    pub amount: u64,
+    /// The part of `amount` that an unfinished handover was sending to a server that is still up.
+    pub in_transit: u64,
+}
+
 impl Change {
     /// How many servers have joined. If there are several, `cause` names the last.
     pub fn newcomers(&self) -> u32 {
@@ -122,6 +129,7 @@ impl World {
         let old_live = self.live.clone();
         let servers_before = old_live.len() as u32;
         let lost_before = self.lost_amount();
+        let old_lost_keys = self.lost.clone();
         let old_total_weight = self.total_weight();
 
         // This change's handover replaces an unfinished one. The holders that were still waiting
@@ -130,7 +138,7 @@ impl World {
             self.change_under_way(at).map_or(0, |change| change.changes_in_handover);
         self.queue.retain(|_, pending| !matches!(pending, Pending::HandoverEnds));
         // The rest of a lookup would describe the cluster as it was before this change.
-        self.queue.retain(|_, pending| !matches!(pending, Pending::Narration(_)));
+        self.end_narration();
         let previous_handover = if unfinished_changes == 0 {
             self.confirmed_holders = old_holders.clone();
             PreviousHandover::Finished
@@ -159,19 +167,52 @@ impl World {
             servers_after: self.live.len() as u32,
             ideal_ppm: self.ideal_share_ppm(cause, old_total_weight),
             changes_in_handover: unfinished_changes + 1,
-            // `begin_handover` fills in the rest.
+            // `plan_handover` fills in the rest.
             transfers: Rc::default(),
             only_relieved_rack: None,
             lost_keys: 0,
         };
-        self.begin_handover(&mut change);
+        self.plan_handover(&mut change);
         self.add_to_totals(&change, previous_handover);
+        self.begin_handover(&change);
         self.bump_revision(&(at, cause));
         self.change = Some(change.clone());
+        self.requests_changed_at = None;
 
-        self.announce_change(&change, &old_owners, self.lost_amount() - lost_before);
+        let loss = Loss {
+            amount: self.lost_amount() - lost_before,
+            in_transit: self.lost_in_transit(&old_lost_keys, &old_holders),
+        };
+        self.announce_change(&change, &old_owners, &loss);
         self.update_checks(at, Some((&change, &old_owners)));
         self.schedule_overload_failures(at);
+    }
+
+    /// Gives the servers their new loads, after the caller has updated the hot key. Unless keys
+    /// move, that is no change of the cluster, and a handover goes on undisturbed.
+    pub(super) fn apply_hot_key(&mut self, at: Micros) {
+        if self.load_bound_moves_keys() {
+            return self.apply_change(at, Cause::HotKey, None);
+        }
+        self.end_narration();
+        self.assign_keys(&self.live.clone());
+        self.subtract_lost_keys_from_counts();
+        self.bump_revision(&(at, Cause::HotKey));
+        self.requests_changed_at = Some(at);
+
+        self.announce_hot_key(at);
+        self.update_checks(at, None);
+        self.schedule_overload_failures(at);
+    }
+
+    /// When the cluster or the hot key last changed.
+    pub(super) fn changed_at(&self) -> Option<Micros> {
+        self.requests_changed_at.or(self.change.as_ref().map(|change| change.at))
+    }
+
+    /// Drops the remaining events of the latest lookup.
+    pub(super) fn end_narration(&mut self) {
+        self.queue.retain(|_, pending| !matches!(pending, Pending::Narration(_)));
     }
 
     /// The latest change, until its handover ends.

@@ -22,9 +22,8 @@ pub struct Transfer {
 }
 
 impl World {
-    /// Plans the transfers, notes them and the lost keys in `change`, and schedules the end of the
-    /// handover.
-    pub(super) fn begin_handover(&mut self, change: &mut Change) {
+    /// Plans the transfers, and notes them and the lost keys in `change`.
+    pub(super) fn plan_handover(&mut self, change: &mut Change) {
         let (transfers, newly_lost) = self.plan_transfers();
         change.lost_keys = newly_lost.len() as u32;
         self.record_lost_keys(newly_lost);
@@ -36,10 +35,13 @@ impl World {
         if matches!(change.cause, Cause::Join(_)) && self.has_racks() {
             change.only_relieved_rack = self.only_relieved_rack(&transfers);
         }
-        let streams_bytes = self.ranges.as_ref().is_some_and(|ranges| ranges.streamed_bytes() > 0);
-        self.is_handing_over = streams_bytes || !transfers.is_empty() || change.lost_keys > 0;
         change.transfers = Rc::new(transfers);
+    }
 
+    /// Schedules the end of the handover, which is planned and added to `totals`.
+    pub(super) fn begin_handover(&mut self, change: &Change) {
+        self.is_handing_over =
+            self.sent_in_handover() > 0 || !change.transfers.is_empty() || change.lost_keys > 0;
         if self.is_handing_over {
             self.end_handover_at(change.at + HANDOVER_TIME);
         } else {
@@ -96,6 +98,26 @@ impl World {
         (transfers, newly_lost)
     }
 
+    /// See [`Loss::in_transit`](crate::change::Loss::in_transit). The arguments are the values of
+    /// `lost` and `holders` before the latest change.
+    pub(super) fn lost_in_transit(&self, old_lost_keys: &[u32], old_holders: &[u16]) -> u64 {
+        if let Some(ranges) = &self.ranges {
+            return ranges.lost_in_transit;
+        }
+        let copies = self.replication_factor();
+        let newly_lost = self.lost.iter().filter(|rank| old_lost_keys.binary_search(rank).is_err());
+        let in_transit = newly_lost.filter(|rank| {
+            let of_key = **rank as usize * copies..(**rank as usize + 1) * copies;
+            self.is_awaited(&self.confirmed_holders[of_key.clone()], &old_holders[of_key])
+        });
+        in_transit.count() as u64
+    }
+
+    /// Whether one of the `assigned` holders of some data is up, but has not received it yet.
+    pub(super) fn is_awaited(&self, confirmed: &[u16], assigned: &[u16]) -> bool {
+        new_holders(confirmed, assigned).any(|id| self.is_up(id))
+    }
+
     /// Adds keys to `lost`, which stays sorted. A key is lost only once, so it has no duplicates.
     fn record_lost_keys(&mut self, newly_lost: Vec<u32>) {
         if newly_lost.is_empty() {
@@ -117,7 +139,7 @@ impl World {
     }
 
     /// A lost key still has an owner and holders, but they store nothing for it.
-    fn subtract_lost_keys_from_counts(&mut self) {
+    pub(super) fn subtract_lost_keys_from_counts(&mut self) {
         let copies = self.replication_factor();
         for rank in self.lost.iter().map(|rank| *rank as usize) {
             // With too few servers, an owner or a holder is `NO_SERVER`.

@@ -177,6 +177,11 @@ impl Explainer for World {
                        weight that needs too many points is refused",
                 touches: &["data&vnodes>49", "weight&vnodes>209"],
             },
+            Correction {
+                what: "a crash is not credited with the bytes of an unfinished earlier change, and \
+                       a hot key that moves no key is not a change of the cluster",
+                touches: &["data&crash", "data&capacity", "hot", "hot-key"],
+            },
         ],
     };
     const RELATED: &'static [Related] = &[("Sharding: which key should decide?", "#/sharding")];

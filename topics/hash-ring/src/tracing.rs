@@ -31,7 +31,7 @@ impl World {
     /// `Lookup::new` cannot report ahead, because a later action may cut the animation short.
     pub(super) fn trace_lookup(&self, at: Micros) {
         let Some(lookup) = &self.lookup else { return };
-        let is_outdated = self.change.as_ref().is_some_and(|change| change.at > lookup.at);
+        let is_outdated = self.changed_at().is_some_and(|changed_at| changed_at > lookup.at);
         if is_outdated || at < lookup.search_begins_at() {
             return;
         }

@@ -9,7 +9,7 @@
 
 use crate::amounts::{GB, MIB, Unit, time_text};
 use crate::cassandra::ranges::{PreviousHandover, Volume};
-use crate::change::{Cause, Change};
+use crate::change::Change;
 use crate::handover::new_holders;
 use crate::servers::NO_SERVER;
 use crate::world::World;
@@ -104,10 +104,7 @@ pub struct WholeChange {
 impl World {
     /// Adds a change to `totals`, after its handover has been planned.
     pub(super) fn add_to_totals(&mut self, change: &Change, previous_handover: PreviousHandover) {
-        // A hot key moves keys only with bounded loads.
-        if change.cause != Cause::HotKey || change.moved > 0 {
-            self.totals.changes += 1;
-        }
+        self.totals.changes += 1;
         if let Some(ranges) = &self.ranges {
             self.totals.bytes.add(ranges.volumes(), previous_handover);
         }
@@ -123,6 +120,12 @@ impl World {
             _ => PreviousHandover::Interrupted,
         };
         self.totals.replicas.add(&volumes, previous_handover);
+    }
+
+    /// What the latest handover sends, for all changes that it is for.
+    pub(super) fn sent_in_handover(&self) -> u64 {
+        let sum = if self.ranges.is_some() { self.totals.bytes } else { self.totals.replicas };
+        sum.latest.sent
     }
 
     /// The whole change in the run's unit.

@@ -86,6 +86,8 @@ pub struct World {
 
     /// The latest change.
     pub change: Option<Change>,
+    /// When a key last became hot or cooled down, if that was after the latest change.
+    pub requests_changed_at: Option<Micros>,
     /// How evenly the servers stored the data before the latest change.
     pub balance_before: Option<Balance>,
     /// When the latest handover of keys ends, or has ended.
@@ -250,6 +252,7 @@ impl World {
             spills: Rc::default(),
             load_bound: None,
             change: None,
+            requests_changed_at: None,
             balance_before: None,
             handover_ends_at: 0,
             is_handing_over: false,
@@ -306,9 +309,9 @@ impl World {
         }
         // After each change, the requests for a hot key are animated for a while.
         if self.hot_key.is_some()
-            && let Some(change) = &self.change
+            && let Some(changed_at) = self.changed_at()
         {
-            end = end.max(change.at + OVERLOAD_GRACE);
+            end = end.max(changed_at + OVERLOAD_GRACE);
         }
         end
     }

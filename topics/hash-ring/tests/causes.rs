@@ -112,3 +112,68 @@ fn a_setting_is_not_shown_as_a_change_that_moves_nothing() {
     let shapes = format!("{:?}", scene.shapes().collect::<Vec<_>>());
     assert!(shapes.contains("A setting applies") && !shapes.contains("net change"), "{shapes}");
 }
+
+const SIX_NODES: &str = "placement=cassandra&servers=6&copies=3&data=600";
+
+/// An amount of data as the log writes it.
+fn gb(amount: f64) -> String {
+    format!("{amount:.0}\u{a0}GB")
+}
+
+#[test]
+fn a_crash_is_not_credited_with_the_bytes_of_an_unfinished_join() {
+    let join = value(&*at_end(&format!("{SIX_NODES}&do=1s:add")), "streamed");
+    let story = format!("{SIX_NODES}&do=1s:add;2s:crash(3)");
+    let player = at_end(&story);
+    let all = value(&*player, "streamed");
+    assert!((value(&*player, "moved") * 18.0 - (all - join)).abs() < 0.01);
+
+    assert_logs(&story, &format!("removenode”, {} of 1,800", gb(all - join)));
+    assert_logs(&story, &format!("starts again, with {}.", gb(join)));
+    assert_logs(&story, &format!("{} have arrived. The handover was for the last 2", gb(all)));
+}
+
+#[test]
+fn a_handover_ends_even_if_its_last_change_streams_nothing() {
+    let leave = "servers=3&vnodes=1&placement=cassandra&data=500&do=1s:leave(2)";
+    let left = gb(value(&*at_end(leave), "streamed"));
+    for keys in [1, 1_000] {
+        let log = log(&format!("keys={keys}&{leave};1806ms:crash(3);2535ms:restart(3)"));
+        assert!(!log.contains("removenode"), "{log}");
+        assert!(log.contains(&format!("The handover is complete. {left} have arrived.")), "{log}");
+    }
+}
+
+#[test]
+fn the_end_of_a_handover_counts_the_bytes_of_all_its_changes() {
+    let story = format!("{SIX_NODES}&do=1s:add;1.1s:add");
+    let all = gb(value(&*at_end(&story), "all-data"));
+    assert_logs(&story, &format!("{all} have arrived. The handover was for the last 2 changes"));
+}
+
+#[test]
+fn a_hot_key_that_moves_nothing_leaves_a_handover_alone() {
+    for settings in ["placement=ring", SIX_NODES] {
+        let [alone, with_hot_key] = ["", ";2s:hot(20);2.5s:cool"].map(|more| {
+            let player = at_end(&format!("{settings}&do=1s:leave(4){more}"));
+            let end = player.events().last().unwrap().clone();
+            (end.at, end.text, value(&*player, "moved"))
+        });
+        assert_eq!(with_hot_key, alone);
+    }
+}
+
+#[test]
+fn a_crash_says_how_much_of_its_loss_was_on_the_way_to_another_server() {
+    let lost = |query: &str, key| value(&*at_end(query), key);
+    let during = "do=1s:add;2s:crash(3)";
+    let after = "do=1s:add;9s:crash(3)";
+    let keys = lost(during, "lost") - lost(after, "lost");
+    assert_logs(during, &format!("That includes {keys} keys still on the way"));
+    assert!(!log(after).contains("on the way"));
+
+    let [during, after] =
+        [during, after].map(|story| format!("placement=cassandra&data=900&{story}"));
+    let bytes = gb(lost(&during, "lost-data") - lost(&after, "lost-data"));
+    assert_logs(&during, &format!("That includes {bytes} still on the way"));
+}

@@ -1,5 +1,6 @@
 //! The reader's actions. Each is checked, updates the servers or the hot key, and then calls
-//! `World::apply_change`. An action that is not possible returns the message that the reader sees.
+//! `World::apply_change` or `World::apply_hot_key`. An action that is not possible returns the
+//! message that the reader sees.
 //!
 //! Actions name a server by its number, which is its id plus 1.
 
@@ -240,7 +241,7 @@ impl World {
             ));
         }
         self.hot_key = Some(HotKey { id: key_id, percent });
-        self.apply_change(at, Cause::HotKey, None);
+        self.apply_hot_key(at);
         Ok(())
     }
 
@@ -249,7 +250,7 @@ impl World {
             return Err("no key is hot, so none can cool down".into());
         }
         self.hot_key = None;
-        self.apply_change(at, Cause::HotKey, None);
+        self.apply_hot_key(at);
         Ok(())
     }
 
@@ -265,7 +266,7 @@ impl World {
 
         // The picture shows one lookup at a time, so the remaining events of an older lookup are
         // dropped.
-        self.queue.retain(|_, pending| !matches!(pending, Pending::Narration(_)));
+        self.end_narration();
 
         let lookup = Lookup::new(self, at, key);
         for event in lookup.events(self) {

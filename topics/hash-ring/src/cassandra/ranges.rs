@@ -44,6 +44,10 @@ pub struct Ranges {
     volumes: Vec<Volume>,
     /// The data of which no replica is left, counted once.
     pub lost_bytes: u64,
+    /// The bytes that the latest change has lost while they were on their way to a running server.
+    pub lost_in_transit: u64,
+    /// The part of `streamed_bytes` that is for earlier changes, whose streams have to start again.
+    pub restarted_bytes: u64,
     /// The size of all data, counted once.
     pub data_bytes: u64,
 }
@@ -92,8 +96,14 @@ impl Ranges {
         }
         let nobody = [NO_SERVER; MOST_REPLICAS];
         let whole = Range { end: u64::MAX, holders: nobody, confirmed: nobody, is_lost: false };
-        let unassigned =
-            Ranges { ranges: vec![whole], volumes: Vec::new(), lost_bytes: 0, data_bytes };
+        let unassigned = Ranges {
+            ranges: vec![whole],
+            volumes: Vec::new(),
+            lost_bytes: 0,
+            lost_in_transit: 0,
+            restarted_bytes: 0,
+            data_bytes,
+        };
         Some(unassigned.after_change(world, PreviousHandover::Finished))
     }
 
@@ -103,15 +113,21 @@ impl Ranges {
         let mut ranges = self.cut_at_tokens(world);
         let mut volumes = vec![Volume::default(); world.servers.len()];
         let mut lost_bytes = 0;
+        let mut lost_in_transit = 0;
+        let mut restarted_bytes = 0;
 
         let sizes = sizes_of(&ranges, data_bytes);
         for (range, bytes) in ranges.iter_mut().zip(sizes) {
+            let previous_holders = range.holders;
             let old_holders = range.reassign(world, previous_handover);
             let streams =
                 senders_and_receivers(&old_holders, &range.holders, |id| world.has_data(id));
             let had_holder = old_holders.iter().any(|id| *id != NO_SERVER);
-            if had_holder && streams.is_none() {
+            if had_holder && streams.is_none() && !range.is_lost {
                 range.is_lost = true;
+                if world.is_awaited(&old_holders, &previous_holders) {
+                    lost_in_transit += bytes;
+                }
             }
             if range.is_lost {
                 lost_bytes += bytes;
@@ -124,12 +140,15 @@ impl Ranges {
             for (from, to) in streams.into_iter().flatten() {
                 volumes[usize::from(to)].received += bytes;
                 volumes[usize::from(from)].sent += bytes;
+                if previous_holders.contains(&to) {
+                    restarted_bytes += bytes;
+                }
                 if !range.holders.contains(&from) {
                     volumes[usize::from(from)].given_up += bytes;
                 }
             }
         }
-        Ranges { ranges, volumes, lost_bytes, data_bytes }
+        Ranges { ranges, volumes, lost_bytes, lost_in_transit, restarted_bytes, data_bytes }
     }
 
     /// Splits the ranges at the tokens of the world's placement.

@@ -92,7 +92,7 @@ impl Picture<'_> {
 
     /// The style of a server's icon.
     pub(super) fn icon_look(&self, id: u16) -> Look {
-        let holds_traced_key = self.shown_change().is_none()
+        let holds_traced_key = !self.is_about_action()
             && self.trace.as_ref().is_some_and(|trace| trace.holders.contains(&id));
         let stands_out = holds_traced_key || self.highlighted_server() == Some(id);
         match self.world.state_of(id) {

@@ -101,7 +101,7 @@ impl Picture<'_> {
         let highlighted = self.highlighted_server();
         // The arcs are pale if something else should draw the eye.
         let are_pale = highlighted.is_some()
-            || self.shown_change().is_some()
+            || self.is_about_action()
             || ring.has_discs()
             || !self.world.lost.is_empty();
         let has_many_servers = self.layout.form == ServerForm::Cells;

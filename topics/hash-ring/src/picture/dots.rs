@@ -130,7 +130,7 @@ impl Picture<'_> {
         if let Some(fullest) = self.fullest {
             return fullest == dot.server;
         }
-        if self.shown_change().is_none() {
+        if !self.is_about_action() {
             return world.lookup.is_none();
         }
 

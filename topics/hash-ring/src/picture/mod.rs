@@ -223,12 +223,26 @@ impl<'a> Picture<'a> {
 
     /// The latest change, unless the picture is about a later lookup or about a drag.
     fn shown_change(&self) -> Option<&Change> {
-        if self.layout.dragged.is_some() || self.hides_owners() {
-            return None;
+        self.world.change.as_ref().filter(|change| self.is_about_moment(change.at))
+    }
+
+    /// Whether the picture is about a change of the cluster or of the hot key.
+    fn is_about_action(&self) -> bool {
+        self.shown_change().is_some() || self.is_about_hot_key()
+    }
+
+    /// Whether the last thing to change was the hot key, and the picture is about that.
+    fn is_about_hot_key(&self) -> bool {
+        match self.world.requests_changed_at {
+            Some(at) => self.is_about_moment(at),
+            None => self.shown_change().is_some_and(|change| change.cause == Cause::HotKey),
         }
-        let change = self.world.change.as_ref()?;
-        let is_after_lookup = self.world.lookup.as_ref().is_none_or(|lookup| lookup.at < change.at);
-        is_after_lookup.then_some(change)
+    }
+
+    /// Whether the picture shows what happened at this time, and not a later lookup or a drag.
+    fn is_about_moment(&self, at: Micros) -> bool {
+        let is_after_lookup = self.world.lookup.as_ref().is_none_or(|lookup| lookup.at < at);
+        is_after_lookup && self.layout.dragged.is_none() && !self.hides_owners()
     }
 
     /// The latest change, unless it is of the hot key.

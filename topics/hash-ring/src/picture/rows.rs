@@ -60,7 +60,7 @@ impl Picture<'_> {
     pub(super) fn shows_amounts(&self) -> bool {
         let world = self.world;
         shows(self.view, Extra::Counts)
-            || world.change.is_some()
+            || world.changed_at().is_some()
             || world.counts_requests()
             || world.unit() == Unit::Bytes
     }

@@ -108,7 +108,7 @@ impl<'a> Trace<'a> {
 
 /// A later change ends a lookup. On a small ring, it plays to its end if its result is still true.
 fn is_still_shown(world: &World, at: Micros, lookup: &Lookup) -> bool {
-    let is_latest = world.change.as_ref().is_none_or(|change| change.at <= lookup.at);
+    let is_latest = world.changed_at().is_none_or(|changed_at| changed_at <= lookup.at);
     let owner_now = world.placement.owner_at(lookup.position).map(|index| world.id_of(index));
     let is_still_true = lookup.replicas.is_empty() && owner_now == Some(lookup.owner);
     is_latest || (world.has_few_points() && is_still_true && at < lookup.ends_at())

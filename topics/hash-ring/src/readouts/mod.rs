@@ -12,7 +12,7 @@ mod whole_change;
 pub use checks::Invariant;
 
 use crate::amounts::{GB, Unit, rate_text, ratio_text, time_text};
-use crate::change::{Cause, Change};
+use crate::change::Change;
 use crate::lookup::{Search, distinct_points};
 use crate::servers::{NO_SERVER, State};
 use crate::settings::{KeyPlacement, Names};
@@ -43,9 +43,7 @@ fn size_readout(key: &'static str, bytes: Option<u64>, label: &str) -> Readout {
 
 impl Readouts for World {
     fn readouts(&self) -> Vec<Readout> {
-        // A hot key moves keys only with bounded loads.
-        let change =
-            self.change.as_ref().filter(|change| change.cause != Cause::HotKey || change.moved > 0);
+        let change = self.change.as_ref();
         let mut readouts = self.movement_readouts(change);
         readouts.extend(self.balance_readouts());
 
@@ -118,7 +116,6 @@ impl World {
 
         let label = match change.and_then(|change| self.ideal_share_text(change)) {
             Some(ideal) => format!("of {noun} {verb}; ideal {ideal}"),
-            None if self.unit() == Unit::Bytes => format!("of data {verb} in the latest handover"),
             None => format!("of {noun} {verb} by the last change"),
         };
         readouts.push(share_readout("moved", change.map(|_| self.moved() as f64 / total), &label));
@@ -132,7 +129,9 @@ impl World {
             readouts.push(share_readout("mod-n", moved, &label));
         }
 
-        if let Some(changes) = change.and_then(|change| self.merged_changes(change)) {
+        if self.unit() != Unit::Bytes
+            && let Some(changes) = change.and_then(|change| self.merged_changes(change))
+        {
             let label = format!("{noun} in the handover of the last {changes} changes");
             readouts.push(Readout::count("copied", self.copied() as usize, &label));
         }
@@ -143,7 +142,7 @@ impl World {
     fn streaming_readouts(&self, change: Option<&Change>) -> Vec<Readout> {
         let Some(seconds) = self.streaming_seconds() else { return Vec::new() };
 
-        let streamed = change.map(|_| self.moved());
+        let streamed = change.map(|_| self.copied());
         let hours = change.map(|_| (seconds / 3_600.0, time_text(seconds)));
         let gbit_per_second =
             self.busiest_receiver().map(|(_, rate)| (rate / 1e9, rate_text(rate)));

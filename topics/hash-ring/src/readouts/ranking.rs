@@ -37,7 +37,7 @@ impl World {
         let mut results = vec![count("up", self.live.len()), count("tolerated", tolerated_crashes)];
 
         if counts_bytes {
-            let change = if self.moved() > 0 { self.change.as_ref() } else { None };
+            let change = if self.copied() > 0 { self.change.as_ref() } else { None };
             results.extend(self.movement_readouts(change));
             results.push(size_readout("lost-data", Some(self.lost_amount()), ""));
         } else {

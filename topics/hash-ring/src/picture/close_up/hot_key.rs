@@ -194,8 +194,8 @@ impl Picture<'_> {
         sketch.path(&band, Style::line(Token::Card, width));
         sketch.path(&band, Style::line(Ink::with_alpha(HOT, STREAM_ALPHA), width));
 
-        let drift = match &self.world.change {
-            Some(change) => between(self.at, change.at, change.at + OVERLOAD_GRACE),
+        let drift = match self.world.changed_at() {
+            Some(changed_at) => between(self.at, changed_at, changed_at + OVERLOAD_GRACE),
             None => 0.0,
         };
         let dots = (MOST_DOTS * self.share_of_requests(requests)) as u32 + 1;

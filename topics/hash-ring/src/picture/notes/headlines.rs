@@ -125,10 +125,15 @@ impl Picture<'_> {
         let in_time = format!("in ≥\u{a0}{time}");
         let wordings = if self.world.totals.changes > 1 {
             // The number must not be mistaken for the total of all changes.
+            let change = self.world.change.as_ref();
+            let last = match change.and_then(|change| self.world.merged_changes(change)) {
+                Some(changes) => format!("last {changes} changes"),
+                None => "last change".into(),
+            };
             vec![
-                format!("streamed in the last change, in at least {time}{relieved_rack}"),
-                format!("in the last change, {in_time}"),
-                "last change".into(),
+                format!("streamed in the {last}, in at least {time}{relieved_rack}"),
+                format!("in the {last}, {in_time}"),
+                last,
             ]
         } else {
             vec![

@@ -73,11 +73,11 @@ impl Picture<'_> {
         let change = self.shown_change();
         let is_key_selected = self.view.lit().is_some_and(|lit| SubjectKind::Key.includes(lit));
         if let Some(trace) = &self.trace
-            && (change.is_none() || is_key_selected)
+            && (!self.is_about_action() || is_key_selected)
         {
             return self.key_note(trace);
         }
-        if change.is_some_and(|change| change.cause == Cause::HotKey) {
+        if self.is_about_hot_key() {
             return self.hot_key_headline();
         }
 
