@@ -225,8 +225,9 @@ impl Explainer for World {
                 touches: &["hints=on"],
             },
             Correction {
-                what: "percentiles cover all operations, and not only the latest 10,000",
-                touches: &["load&span>2400"],
+                what: "percentiles cover all operations, and a write is not lost while it is on \
+                       its way to a disk",
+                touches: &["load&span>2400", "wl=any", "wipe", "skew", "resolve=lamport"],
             },
         ],
     };

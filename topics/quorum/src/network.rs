@@ -294,6 +294,8 @@ impl Protocol {
     fn mark_lost(&mut self, at: Micros, id: OpId, index: usize) {
         if let Some(message) = self.live_op_mut(id).and_then(|op| op.messages.get_mut(index)) {
             message.lost = Some(at);
+            let key = message.key;
+            self.check_durability(at, key);
         }
     }
 
@@ -318,6 +320,7 @@ impl Protocol {
         }
         if self.is_receiver_down(&message) {
             Rc::make_mut(self.background.get_mut(index)?).lost = Some(at);
+            self.check_durability(at, message.key);
             return None;
         }
 

@@ -277,6 +277,9 @@ impl Protocol {
     pub(crate) fn fire_coordinator_timeout(&mut self, at: Micros, id: OpId) {
         self.count_fired_timer(id);
         self.as_coordinator(at, id, |coordinator| coordinator.on_timeout());
+        if let Some(key) = self.live_op(id).map(|op| op.key) {
+            self.check_durability(at, key);
+        }
         self.drop_old_operations(id);
     }
 

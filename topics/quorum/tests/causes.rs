@@ -58,6 +58,66 @@ fn the_note_does_not_blame_the_replicas_for_a_lost_answer() {
     assert!(words.contains("The coordinator is silent"), "{words}");
 }
 
+/// The text and the label of a readout at the end of a run; empty if the run has no such readout.
+fn readout_of(query: &str, key: &str) -> String {
+    let readouts = runs::run(&format!("quorum?{query}&t=20")).readouts();
+    let readout = readouts.iter().find(|readout| readout.key == key);
+    readout.map(|readout| format!("{} {}", readout.text, readout.label)).unwrap_or_default()
+}
+
+/// ANY acknowledges this write at its timeout, while its only message is on its way to B.
+const SLOW_WRITE: &str = "wl=any&rl=one&seed=3&do=1ms:slow(2,10);1ms:cut(2);10ms:write(2,x)";
+
+/// Only A stores this write, and then loses its disk. The coordinator, E, hears nothing of B and C.
+const WIPED_WRITE: &str = "w=1&hints=on&delay=worst&do=0:crash(2);0:crash(3);0:via(1,5);\
+                           1ms:write(1,x);30ms:wipe(1)";
+
+#[test]
+fn a_write_is_lost_only_when_it_can_no_longer_reach_a_disk() {
+    for (query, lost) in [
+        (SLOW_WRITE.to_string(), "0"),
+        (format!("{SLOW_WRITE};113ms:crash(2)"), "1"),
+        ("w=1&delay=worst&do=1ms:write(1,x);30ms:wipe(1)".to_string(), "0"),
+        ("w=1&delay=worst&do=1ms:write(1,x);30ms:wipe(1);40ms:cut(1)".to_string(), "1"),
+        (WIPED_WRITE.to_string(), "0"),
+        (format!("{WIPED_WRITE};90ms:crash(5)"), "1"),
+    ] {
+        assert_eq!(readout_of(&query, "lost-total").trim(), lost, "{query}:\n{}", log_of(&query));
+    }
+}
+
+#[test]
+fn a_write_at_any_is_not_said_to_be_acknowledged_by_nobody() {
+    let run = runs::run(&format!("quorum?{SLOW_WRITE};3s:slow(2,1);3100ms:read(2,x)&t=4"));
+    let checks = format!("{:?}", run.checks());
+    assert!(checks.contains("to its client before any replica had confirmed it"), "{checks}");
+}
+
+#[test]
+fn a_full_log_says_nothing_about_the_load() {
+    let log = log_of("load=500&clients=2&span=500&do=0:crash(2);0:crash(3)");
+    assert!(log.contains("The list leaves out") && !log.contains("load goes on"), "{log}");
+}
+
+#[test]
+fn a_summary_of_one_operation_is_in_the_singular() {
+    let log = log_of("load=1&clients=1&span=400&do=1ms:read(1,x)");
+    assert!(log.contains("1 operation done so far. Of these, 1 succeeded."), "{log}");
+}
+
+#[test]
+fn a_few_failures_are_not_rounded_away() {
+    let query = "load=500&clients=8&span=1000&do=0:cut(1);3ms:heal";
+    let available = readout_of(query, "available");
+    assert!(available.ends_with("that is over 99.9%"), "{available}");
+}
+
+#[test]
+fn the_bytes_of_messages_are_stated_per_operation() {
+    let messages = readout_of("do=1ms:write(1,x);200ms:write(1,x)", "messages");
+    assert!(messages.contains("with 2,304 bytes per operation"), "{messages}");
+}
+
 /// A lesson's figure may have no button that writes.
 #[test]
 fn a_refused_hold_advises_no_other_action() {

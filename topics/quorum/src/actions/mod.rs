@@ -103,6 +103,12 @@ impl Protocol {
             Action::Wait(days) => self.let_days_pass(at, *days)?,
         }
         self.observer.note_action(action, first_event);
+
+        // A fault may have destroyed the last copy of a write: on a disk, in a message or in the
+        // memory of its coordinator.
+        for key in self.keys() {
+            self.check_durability(at, key);
+        }
         Ok(())
     }
 

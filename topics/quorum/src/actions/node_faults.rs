@@ -69,9 +69,6 @@ impl Protocol {
         let text = format!("It is running, but has no data.{about_hints}");
         self.log_event(at, head, text, Tone::Bad, Some(subjects::node(id)));
 
-        for key in self.keys() {
-            self.check_durability(at, key);
-        }
         self.rejoin(at, id);
         Ok(())
     }

@@ -49,7 +49,7 @@ fn availability(world: &World) -> Readout {
 
     let mut label = "operations have succeeded so far".to_string();
     if let Some(rate) = rate {
-        label += &format!("; that is {}", percent(rate));
+        label += &format!("; that is {}", success_percent(rate));
     }
     readout(
         "available",
@@ -57,6 +57,15 @@ fn availability(world: &World) -> Readout {
         format!("{succeeded} of {finished}"),
         &label,
     )
+}
+
+/// A rate of success, which is written as 100% only if nothing has failed.
+fn success_percent(rate: f64) -> String {
+    const HIGHEST_BELOW_ALL: f64 = 0.999;
+    if rate > HIGHEST_BELOW_ALL && rate < 1.0 {
+        return format!("over {}", percent(HIGHEST_BELOW_ALL));
+    }
+    percent(rate)
 }
 
 /// The median, the 99th and the 99.9th percentile; none before the first success. Only the median
@@ -99,8 +108,8 @@ fn messages_per_operation(world: &World) -> Readout {
 
     let bytes = grouped(libm::round(mean(stats.bytes).unwrap_or(0.0)) as i64);
     let label = format!(
-        "messages between nodes per operation, {bytes} bytes in all (a value has 1,024, a digest \
-         16)"
+        "messages between nodes per operation, with {bytes} bytes per operation (a value has \
+         1,024, a digest 16)"
     );
     let shown = mean(stats.messages).map(|messages| (messages, decimal::fixed(messages, 1)));
     Readout::word("messages", shown, &label)

@@ -160,7 +160,7 @@ impl Protocol {
     }
 
     /// Whether one of these versions is newer than what a node stores, or concurrent with it.
-    fn lacks_any_of(&self, node: NodeId, key: KeyId, versions: &Versions) -> bool {
+    pub(crate) fn lacks_any_of(&self, node: NodeId, key: KeyId, versions: &Versions) -> bool {
         let stored = self.node(node).and_then(|node| node.store.get(usize::from(key)));
         let Some(stored) = stored else {
             impossible!("each node has a place for each key");

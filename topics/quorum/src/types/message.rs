@@ -104,6 +104,12 @@ impl Message {
         matches!(self.kind, MessageKind::Write | MessageKind::HintedWrite(_))
     }
 
+    /// Whether the receiver stores the message's versions.
+    pub fn is_for_disk(&self) -> bool {
+        use MessageKind::*;
+        matches!(self.kind, Write | HintedWrite(_) | Repair | Replay | Stream)
+    }
+
     /// The sender and the receiver; `None` for a message to or from a client.
     pub fn nodes(&self) -> Option<(NodeId, NodeId)> {
         self.from.as_node().zip(self.to.as_node())

@@ -1,5 +1,5 @@
 //! Checks that no acknowledged write is lost: some disk must still hold its version, or one that
-//! has rightly replaced it.
+//! has rightly replaced it, or it must be on its way to a disk.
 //!
 //! A write is lost if all its disks are wiped, or if a clock gives the later timestamp to a write
 //! that had ended before it began. A write that loses to a *concurrent* one is only counted, as
@@ -9,8 +9,8 @@ use super::ConsistencyChecker;
 use crate::invariant::Invariant;
 use crate::model::entry::Entry;
 use crate::model::version::{Relation, Stamp};
-use crate::protocol::Protocol;
-use crate::types::KeyId;
+use crate::protocol::{Due, Protocol};
+use crate::types::{KeyId, Message, Op, OpKind, only};
 use explainer::impossible;
 use sim::Micros;
 
@@ -55,7 +55,8 @@ impl ConsistencyChecker {
 }
 
 impl Protocol {
-    /// Called when a disk changes: checks that every acknowledged write is still stored somewhere.
+    /// Checks that every acknowledged write survives. Called when a disk changes, and when a write
+    /// may have ended its way without reaching one.
     pub(crate) fn check_durability(&mut self, at: Micros, key: KeyId) {
         while let Some(write) = self.take_lost_write(key) {
             self.report_lost_write(at, key, &write.version);
@@ -76,8 +77,40 @@ impl Protocol {
         let rightly_replaces_it = |stored: &Entry| {
             stored.covers(&write.version) && !self.was_acked_before(stored.value, write.invoked)
         };
-        let mut versions = self.on_disk(key).chain(self.observer.checker.purged(key));
-        !versions.any(|stored| *stored == write.version || rightly_replaces_it(stored))
+        let preserves_it = |entry: &Entry| *entry == write.version || rightly_replaces_it(entry);
+
+        let stored = self.on_disk(key).chain(self.observer.checker.purged(key));
+        !stored.chain(self.on_way_to_disk(key)).any(preserves_it)
+    }
+
+    /// The versions of a key that a scheduled event will store, unless a fault prevents it.
+    fn on_way_to_disk(&self, key: KeyId) -> impl Iterator<Item = &Entry> {
+        let messages = self.queue.iter().filter_map(|(_, due)| self.message_stored_by(due));
+        messages.filter(move |message| message.key == key).flat_map(|sent| sent.versions.iter())
+    }
+
+    /// The message whose versions this event will store, in a replica or as a hint.
+    fn message_stored_by(&self, due: &Due) -> Option<&Message> {
+        let arriving = match *due {
+            Due::Arrive(id, index) => self.op(id)?.messages.get(usize::from(index))?,
+            Due::ArriveInBackground(id, _) => self.background_message(id)?,
+            Due::CoordinatorTimeout(id) => return self.write_hinted_at_timeout(self.op(id)?),
+            _ => return None,
+        };
+        let will_be_stored = arriving.is_for_disk()
+            && arriving.lost.is_none()
+            && self.lacks_any_of(arriving.to.as_node()?, arriving.key, &arriving.versions);
+        will_be_stored.then_some(arriving)
+    }
+
+    /// The write that a coordinator will keep as a hint, unless the silent replicas answer in time.
+    fn write_hinted_at_timeout<'a>(&self, op: &'a Op) -> Option<&'a Message> {
+        let keeps_hints = op.kind == OpKind::Write && self.setup.settings.hinted_handoff;
+        let owners = op.waiting & !op.past_hint_window & !only(op.coordinator);
+        if !keeps_hints || op.is_forgotten || owners == 0 {
+            return None;
+        }
+        op.messages.iter().find(|message| message.is_write())
     }
 
     fn report_lost_write(&mut self, at: Micros, key: KeyId, version: &Entry) {

@@ -55,11 +55,15 @@ impl Protocol {
         let read_quorum = self.naming.nodes(read.counted);
         let value = self.written_text(newest);
         let key_name = self.naming.the_key(read.key);
-        let write_quorum = self.naming.nodes(write.acked_by);
+        // Only the level ANY succeeds without the acknowledgement of a replica.
+        let acknowledged = match write.acked_by {
+            0 => "to its client before any replica had confirmed it".to_string(),
+            write_quorum => format!("by {}", self.naming.nodes(write_quorum)),
+        };
         self.observer.checker.violations.add_with(Invariant::Overlap, at, || {
             format!(
                 "{read_name} was answered by {read_quorum}, but {value} for {key_name} had been \
-                 acknowledged by {write_quorum}"
+                 acknowledged {acknowledged}"
             )
         });
     }

@@ -53,10 +53,11 @@ impl Protocol {
             Ordering::Less => self.log_event(at, head, text, tone, subject),
             Ordering::Equal => {
                 let text = format!(
-                    "The list has the first {MOST_CAPPED_EVENTS} events of the random operations; \
-                     the figures count them all."
+                    "It has reached its limit of {MOST_CAPPED_EVENTS} events of random operations, \
+                     hints and repairs. The figures count them all."
                 );
-                self.log_event(at, "The random load goes on.".into(), text, Tone::Plain, None);
+                let head = "The list leaves out recurring events from here on.".into();
+                self.log_event(at, head, text, Tone::Plain, None);
             }
             Ordering::Greater => {}
         }

@@ -7,7 +7,7 @@ use crate::protocol::Protocol;
 use crate::settings::ConflictResolution;
 use crate::subjects;
 use crate::types::*;
-use explainer::words::milliseconds_number;
+use explainer::words::{count, milliseconds_number};
 use explainer::{Tone, grouped};
 use sim::Micros;
 
@@ -169,15 +169,13 @@ impl Protocol {
     /// The totals of the random load so far.
     pub(crate) fn log_summary(&mut self, at: Micros) {
         let stats = &self.observer.stats;
-        let finished = grouped(stats.finished() as i64);
+        let finished = count(stats.finished(), "operation");
         let succeeded = grouped(stats.succeeded() as i64);
         let stale = grouped(stats.stale as i64);
-        let reads = grouped(stats.ok_reads as i64);
+        let reads = count(stats.ok_reads, "successful read");
 
-        let head = format!("{finished} operations done so far.");
-        let text = format!(
-            "Of these, {succeeded} have succeeded. Stale: {stale} of {reads} successful reads."
-        );
+        let head = format!("{finished} done so far.");
+        let text = format!("Of these, {succeeded} succeeded. Stale: {stale} of {reads}.");
         self.log_event(at, head, text, Tone::Plain, None);
     }
 }
