@@ -12,7 +12,7 @@ use crate::settings::{Action, CapacityUnit, KeyPattern, MAX_CAPACITY, MAX_REQUES
 use crate::subjects::{self, DB};
 use crate::types::*;
 use crate::world::World;
-use explainer::words::no_such;
+use explainer::words::{entries, no_such};
 use explainer::{ActionButton, Actions, Assignment, Simulation, Tone, grouped};
 use sim::{MS, Micros};
 
@@ -296,9 +296,11 @@ impl Protocol {
         }
 
         let unit = self.settings().capacity_unit;
-        let unit_name = if unit == CapacityUnit::Kilobytes { "kB" } else { "entries" };
-        let amount = grouped(i64::from(capacity));
-        let text = format!("Each cache node has room for {amount} {unit_name} from now on.");
+        let amount = match unit {
+            CapacityUnit::Entries => entries(u64::from(capacity)),
+            CapacityUnit::Kilobytes => format!("{} kB", grouped(i64::from(capacity))),
+        };
+        let text = format!("Each cache node has room for {amount} from now on.");
         self.log(at, LogLine::new("The cache is resized".into(), text));
 
         self.resize(at, unit.in_entries_or_bytes(u64::from(capacity)));

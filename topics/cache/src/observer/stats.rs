@@ -46,6 +46,8 @@ pub struct Stats {
     pub failed_reads: u64,
     /// The number of failed reads that had missed in the cache before.
     pub failed_misses: u64,
+    /// The number of failed reads that had gone to the database without an answer from a cache.
+    pub failed_direct: u64,
     pub failed_writes: u64,
     /// How many of the failed reads and writes did not get their turn at the database.
     pub failed_from_overload: u64,
@@ -287,6 +289,9 @@ impl Protocol {
             if request.is_in_scan {
                 self.observer.stats.scan_reads += 1;
             }
+        }
+        if outcome_before == Some(Outcome::Direct) {
+            self.observer.stats.failed_direct += 1;
         }
         if matches!(request.error, Some(MessageKind::Overloaded(_))) {
             self.observer.stats.failed_from_overload += 1;

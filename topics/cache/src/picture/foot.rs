@@ -57,10 +57,11 @@ fn draw_hit_ratio(sketch: &mut Sketch, Picture { world, .. }: &Picture, area: Ar
         Place::right_in(right),
     );
     // Reads that find the cache down are neither hits nor misses.
+    let found_down = world.reads_without_cache();
     let (all, bypassing) =
-        all.split_right(all.w * stats.direct as f32 / (asked + stats.direct).max(1) as f32);
-    if stats.direct > 0 {
-        let words = Text::soft(&format!("{} found it down", number(stats.direct))).or("down");
+        all.split_right(all.w * found_down as f32 / (asked + found_down).max(1) as f32);
+    if found_down > 0 {
+        let words = Text::soft(&format!("{} found it down", number(found_down))).or("down");
         sketch
             .label(words.on_patch().optional(), Place::at(bypassing.middle()).within(bypassing.w));
     }

@@ -245,7 +245,7 @@ pub fn totals(world: &World) -> String {
         format!("The database had {}", count(stats.db_reads, "load"))
     };
     // The hit ratio under the picture leaves out the reads that found the cache down.
-    if stats.direct > 0 && world.cache_lookups() > 0 {
+    if world.reads_without_cache() > 0 && world.cache_lookups() > 0 {
         return format!(
             "Of {}, {} hit; {} {} stale. {cost}.",
             count(world.cache_lookups(), "lookup"),

@@ -31,6 +31,12 @@ impl World {
         stats.hits + stats.misses + stats.shared + stats.early + stats.failed_misses
     }
 
+    /// The number of finished reads that found no running cache, including those that then failed
+    /// in the database.
+    pub fn reads_without_cache(&self) -> u64 {
+        self.stats().direct + self.stats().failed_direct
+    }
+
     /// The share of hits among the reads that asked the cache, from 0 to 1.
     pub fn hit_ratio(&self) -> Option<f64> {
         ratio(self.stats().hits, self.cache_lookups())
@@ -64,8 +70,8 @@ impl World {
             1 => format!("of 1 read{so_far} was a hit"),
             reads => format!("of {} reads{so_far} were hits", number(reads)),
         };
-        if stats.direct > 0 {
-            label += &format!("; {} more found the cache down", number(stats.direct));
+        if self.reads_without_cache() > 0 {
+            label += &format!("; {} more found the cache down", number(self.reads_without_cache()));
         }
         if stats.failed_misses > 0 {
             label += &format!("; {} missed and then failed", number(stats.failed_misses));
@@ -129,9 +135,11 @@ impl World {
         let with_lookup = estimates.map(|estimates| estimates.with_lookup);
 
         let mut label = "average read latency".to_string();
-        if mean_ms.is_some() {
-            let simple = decimal::fixed(simple.unwrap_or(0.0), 1);
-            let with_lookup = decimal::fixed(with_lookup.unwrap_or(0.0), 1);
+        if mean_ms.is_some()
+            && let Some(estimates) = estimates
+        {
+            let simple = decimal::fixed(estimates.simple, 1);
+            let with_lookup = decimal::fixed(estimates.with_lookup, 1);
             if self.nodes.is_empty() {
                 label += &format!("; {simple} ms if no read has to wait");
             } else {

@@ -52,6 +52,13 @@ fn the_log_states_the_cause_that_applied() {
             "1 acknowledged write is lost",
             "will try again",
         ),
+        (
+            "capacity=1&write=set&do=1ms:read(1,1);900ms:write(1,2)",
+            "the least recently used. The last use was 897.0 ms ago",
+            "just now",
+        ),
+        ("slots=1&do=1ms:burst(3,1);10ms:dbdown", "3 running or queued operations", "under way"),
+        ("do=1ms:resize(1)", "room for 1 entry", "1 entries"),
         ("do=1ms:pause(1,40);11ms:pause(1,20)", "nothing for 50 ms", "for 20 ms"),
         (
             "read=through&write=set&do=1ms:write(1,1);2ms:write(2,1);10ms:pause(1,40)",
@@ -88,4 +95,23 @@ fn the_note_about_a_hit_says_that_the_entry_has_expired_since() {
 fn the_note_about_a_failure_keeps_its_cause() {
     let words = picture_of("slots=1&wait=5&do=1ms:write(2,2);2ms:write(1,1)&t=50ms");
     assert!(words.contains("too busy"), "{words}");
+}
+
+/// The label of a readout after a run without a workload.
+fn label_of(query: &str, key: &str) -> String {
+    let readouts = crate::runs::run(&format!("cache?rate=0&{query}&t=1")).readouts();
+    readouts.iter().find(|readout| readout.key == key).unwrap().label.clone()
+}
+
+#[test]
+fn no_latency_is_predicted_without_a_hit_ratio() {
+    assert_eq!(label_of("do=1ms:crash(1);2ms:read(1,1)", "mean"), "average read latency");
+}
+
+#[test]
+fn a_read_that_fails_afterwards_has_still_found_the_cache_down() {
+    let query = "do=1ms:read(1,1);10ms:crash(1);20ms:read(1,1);60ms:dbdown;70ms:read(1,1);\
+                 80ms:read(2,1)";
+    let label = label_of(query, "hits");
+    assert!(label.contains("3 more found the cache down"), "{label}");
 }

@@ -121,7 +121,7 @@ impl Protocol {
             head += &format!(" from {}", self.naming.cache(id));
         }
 
-        let mut text = format!("Reason: {}.", victim.reason.words());
+        let mut text = format!("Reason: {}.", reason_without_age(victim.reason));
         let was_used_in_this_run = victim.last_used > 0;
         if was_used_in_this_run {
             let idle_time = run_time(at.saturating_sub(victim.last_used));
@@ -271,5 +271,24 @@ impl Protocol {
         let head = format!("{cache} is back");
         let text = "It is empty, so a read misses until its key is stored again.".into();
         self.log(at, LogLine::new(head, text).with_tone(Tone::Warn).about(subjects::node(id)));
+    }
+}
+
+/// Why an entry was evicted. A policy measures ages in requests, which says nothing about time, so
+/// the log leaves them out and gives the time since the last use.
+fn reason_without_age(reason: EvictionReason) -> String {
+    match reason {
+        EvictionReason::Oldest { .. } => "it came first".into(),
+        EvictionReason::Newest { .. } => "it came last".into(),
+        EvictionReason::LeastRecent { .. } => "the least recently used".into(),
+        EvictionReason::MostRecent { .. } => "the most recently used".into(),
+        EvictionReason::LeastFrequent { count, .. } => {
+            format!("the least frequently used, with {}", explainer::words::count(count, "use"))
+        }
+        EvictionReason::OldestIn { .. } => {
+            "the oldest entry of A1in; A1out remembers its key".into()
+        }
+        EvictionReason::LeastRecentMain { .. } => "the least recently used entry of Am".into(),
+        ageless => ageless.words(),
     }
 }

@@ -81,8 +81,8 @@ impl Protocol {
     pub(crate) fn report_database_down(&mut self, at: Micros) {
         let mut text = match self.db.serving.len() + self.db.waiting.len() {
             0 => "It had no work.".to_string(),
-            1 => "The operation that was under way fails.".to_string(),
-            operations => format!("The {operations} operations that were under way fail."),
+            1 => "Its one running or queued operation fails.".to_string(),
+            operations => format!("Its {operations} running or queued operations fail."),
         };
         text += " New requests are refused.";
         if self.nodes.iter().any(|node| node.up) {
