@@ -45,6 +45,17 @@ fn similar_names_in_a_body_or_in_curls_json_are_no_times() {
 }
 
 #[test]
+fn the_time_before_the_request_is_sent_is_not_the_servers() {
+    let answer = import(include_str!("pastes/timings/phases-above-moments.txt"));
+    let words = answer.words();
+    assert!(
+        words.contains("TLS") && words.contains("121 ms") && !words.contains("149 ms"),
+        "{words}"
+    );
+    assert!(answer.result.unwrap().set.contains(&("work", "7".into())));
+}
+
+#[test]
 fn a_har_file_is_likely_but_a_log_with_its_words_is_not() {
     let fit = Timings::IMPORTS[0].fit;
     let har = include_str!("pastes/timings/har-playwright-tls.txt");

@@ -294,6 +294,20 @@ fn redirects(row: &Row, connect: f64, total: f64) -> Option<Finding> {
     Some(finding.because(reason).check("Measure the final address, without -L."))
 }
 
+/// Without `time_appconnect`, the handshake ends when curl is ready to send. A gap before that
+/// moment is a handshake only if there is time for most of a round trip in it.
+fn field_that_ends_tls(row: &Row) -> &'static str {
+    let time = |field| row.get(field).unwrap_or(0.0);
+    let round_trip = time("time_connect") - time("time_namelookup");
+    let gap = time("time_pretransfer") - time("time_connect");
+    let is_handshake = round_trip > 0.0 && gap > round_trip / 2.0;
+    if row.get("time_appconnect").is_none() && is_handshake {
+        "time_pretransfer"
+    } else {
+        "time_appconnect"
+    }
+}
+
 /// The phases of a row's request, or the finding that says why they cannot be computed.
 fn request(row: &Row, has_body: bool) -> Result<Request, Box<Finding>> {
     if let Some(finding) = failure(row) {
@@ -301,7 +315,8 @@ fn request(row: &Row, has_body: bool) -> Result<Request, Box<Finding>> {
     }
 
     let dns = row.get("time_namelookup");
-    let tls = row.get("time_appconnect");
+    let tls_field = field_that_ends_tls(row);
+    let tls = row.get(tls_field);
     let first_byte = row.get("time_starttransfer");
     let total = row.get("time_total").or(first_byte);
     let has_body = has_body || row.get("size_upload").is_some_and(|bytes| bytes > 0.0);
@@ -340,7 +355,7 @@ fn request(row: &Row, has_body: bool) -> Result<Request, Box<Finding>> {
         "time_queue",
         "time_namelookup",
         "time_connect",
-        "time_appconnect",
+        tls_field,
         if is_undivided { "time_total" } else { "time_starttransfer" },
         "time_total",
     ];
