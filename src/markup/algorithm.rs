@@ -85,6 +85,7 @@ pub fn stepper(cursor: Cursor) -> Html {
             .flag("hidden", !cursor.has_several_actors())
             .child(actors),
         tag("span").is(handle::EVENT_NUMBER).text(&cursor.position()),
+        handle::UNDO_PRESS.button().flag("hidden", true).text("Undo"),
         handle::EARLIER.button().label("Back to the previous event").text("‹ Back"),
         handle::LATER.button().text(forward_label(cursor)),
         handle::NARRATION.div().attr("role", "status"),

@@ -191,6 +191,7 @@ pub const STEPPER: Class = Class("stepper");
 
 pub const ACTORS: Tag = Tag("select");
 pub const EVENT_NUMBER: Class = Class("event-number");
+pub const UNDO_PRESS: Class = Class("undo-press");
 pub const EARLIER: Class = Class("earlier");
 pub const LATER: Class = Class("later");
 /// For screen readers only.

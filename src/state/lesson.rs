@@ -3,6 +3,7 @@
 use super::edits::Snapshot;
 use super::history::History;
 use super::place::{OwnLesson, Place};
+use super::steps::attempt::Press;
 use super::steps::run_on::{Ending, StepResult};
 use super::{Host, PageState};
 use explainer::{Entry, PlainOpening, PlainPlayer, Readout};
@@ -57,6 +58,8 @@ pub struct LessonState {
     pub is_solved: bool,
     /// The user's changes to the step's run.
     pub attempt: Option<Attempt>,
+    /// What each of the user's actions in the step has replaced. The latest is last.
+    pub(super) presses: Vec<Press>,
     /// How far the run of `attempt` goes on after its planned end.
     pub(super) ending: Ending,
     /// The time of the last event of a step with rules, if its figure rests there.

@@ -7,16 +7,24 @@
 use crate::state::PageState;
 use crate::state::steps::run_on;
 use explainer::overlay::{NOTE_KEY, NoteChoice};
-use explainer::player::Change;
+use explainer::player::{Change, Stop};
 use questions::TimedAction;
 use sim::Micros;
 use teaching::Step;
 use teaching::fact::evidence;
-use teaching::lesson::{Attempt, SheetNumber};
+use teaching::lesson::{Attempt, SheetNumber, Variation};
 
 /// For how many seconds a slide plays at most after a “what if”: an action that the presenter
 /// improvises, and that may need longer than the step allows for its own controls.
 const WHAT_IF_SECONDS: u64 = 15;
+
+/// How a step was before the user pressed one of its buttons.
+pub(in crate::state) struct Press {
+    actions: Vec<TimedAction>,
+    until: Micros,
+    shown_at: Micros,
+    shown_stop: Option<Stop>,
+}
 
 /// The guided step, unless its question is still open: that is about the step's own run.
 fn changeable_step(state: &PageState) -> Option<&'static Step> {
@@ -25,12 +33,38 @@ fn changeable_step(state: &PageState) -> Option<&'static Step> {
 }
 
 /// The user's changes so far, to which another can be added.
-fn attempt_so_far(state: &PageState) -> Option<Attempt> {
+fn attempt_so_far(state: &mut PageState) -> Option<Attempt> {
     let step = changeable_step(state)?;
+    leave_guess(state, step);
     let mut attempt = state.lesson.attempt.clone().unwrap_or_else(|| step.attempt());
     // An author's note is about their own run, and may be false of the user's.
     attempt.link.parts.retain(|(key, note)| key != NOTE_KEY || note.is_empty());
     Some(attempt)
+}
+
+/// Plays the changed run that the step's guess asks about.
+pub fn play_guess(state: &mut PageState) {
+    let Some(step) = state.guided_step() else { return };
+    let Ok(Some(guess)) = Variation::read(&step.metadata) else { return };
+    let attempt = state.entry_of(step).and_then(|entry| step.with_moves(entry, &guess.moves));
+    state.restart_step(attempt.map(|attempt| Attempt { is_guess: true, ..attempt }));
+}
+
+/// Takes back what a guess has changed, except for the settings that the figure's controls show.
+fn leave_guess(state: &mut PageState, step: &Step) {
+    let Some(guess) = state.lesson.attempt.take_if(|attempt| attempt.is_guess) else { return };
+    let schema = state.run().schema();
+    let inputs: Vec<_> = step.controls.iter().flat_map(|control| control.input(schema)).collect();
+    let mut attempt = step.attempt();
+    for (key, value) in &guess.link.parts {
+        if inputs.iter().any(|input| input.can_set(key, value)) {
+            attempt.set(key, value);
+        }
+    }
+    state.pause();
+    state.open_run(&attempt.link_at(attempt.until));
+    state.finish_work();
+    state.lesson.set_attempt(Some(attempt));
 }
 
 pub(in crate::state) fn attempt_setting(state: &mut PageState, key: &str, value: &str) {
@@ -126,24 +160,28 @@ pub(in crate::state) fn act_in_step(state: &mut PageState, step: &Step, action: 
 fn attempt_action(state: &mut PageState, step: &Step, action: &str) -> Result<(), String> {
     let mut attempt = attempt_so_far(state).ok_or("answer the question first, or skip it")?;
     let now = state.runs.now();
-    // A reader's action comes after the script that the text is about. In an own figure it
-    // replaces the rest of the script, and on a slide it joins it.
-    let is_own_figure = state.lesson.own_figure.is_some();
+    let press = Press {
+        actions: attempt.link.actions.clone(),
+        until: attempt.until,
+        shown_at: now,
+        shown_stop: state.run().stop(),
+    };
+    // A reader's action comes after the script that the text is about. Beside an algorithm's rules
+    // and in an own figure it replaces the rest of the script, and on a slide it joins it.
+    let replaces_script = step.is_stepped() || state.lesson.own_figure.is_some();
     let mut later = Vec::new();
-    if (is_own_figure || state.lesson.is_presented) && now < attempt.earliest_action() {
+    if (replaces_script || state.lesson.is_presented) && now < attempt.earliest_action() {
         let done = attempt.link.actions.iter().take_while(|(at, _)| *at <= now).count();
         later = attempt.link.actions.split_off(done);
-        if is_own_figure {
+        if replaces_script {
             later.clear();
             attempt.until = now;
         }
     }
-    // An algorithm rests only at events. Acting at the time of its last event, or of its last
-    // action, would leave no time in between.
+    // An algorithm rests only at events. Acting at the time of its last event would leave no time
+    // in between.
     let is_at_last_event = state.lesson.last_event_at.is_some_and(|at| at <= now);
-    let is_within_script = step.is_stepped() && now < attempt.earliest_action();
-    let waits_for_end = is_at_last_event || is_within_script;
-    let earliest = if waits_for_end { attempt.until } else { attempt.earliest_action() };
+    let earliest = if is_at_last_event { attempt.until } else { attempt.earliest_action() };
     let outcome = state.change_at_rest(|run| {
         run.seek(run.now().max(earliest));
         run.seek(run.ready_at(action));
@@ -155,6 +193,7 @@ fn attempt_action(state: &mut PageState, step: &Step, action: &str) -> Result<()
         play_attempt(state);
     }
     let before = outcome?;
+    state.lesson.presses.push(press);
 
     // Until the run is computed, only the time for which the action plays is unknown.
     let mut so_far = attempt.clone();
@@ -167,6 +206,29 @@ fn attempt_action(state: &mut PageState, step: &Step, action: &str) -> Result<()
         state.lesson.evidence_before_action = before;
     });
     Ok(())
+}
+
+pub fn can_undo_press(state: &PageState) -> bool {
+    !state.lesson.presses.is_empty()
+}
+
+/// Takes back the user's latest action, brings back the part of the script that it has replaced,
+/// and shows the event at which they have acted.
+pub fn undo_press(state: &mut PageState) {
+    let Some(mut attempt) = attempt_so_far(state) else { return };
+    let Some(press) = state.lesson.presses.pop() else { return };
+    attempt.link.actions = press.actions;
+    attempt.until = press.until;
+
+    state.pause();
+    state.open_run(&attempt.link_at(press.shown_at));
+    state.finish_work();
+    if let Some((run, stop)) = state.runs.first_mut().extras_mut().zip(press.shown_stop) {
+        run.seek_stop(stop);
+    }
+    let is_changed = state.guided_step().is_some_and(|step| step.attempt() != attempt);
+    state.lesson.set_attempt(is_changed.then_some(attempt));
+    state.moment_changed();
 }
 
 /// For how long the action that was just done plays. A “what if” on a slide may need longer than
@@ -215,6 +277,7 @@ pub(in crate::state) fn restart_step(state: &mut PageState, attempt: Option<Atte
     state.pause();
     let link = attempt.as_ref().map_or_else(|| step.link(), |attempt| attempt.link.clone());
     let waits_for_reader = attempt.is_none() && step.is_stepped();
+    state.lesson.presses.clear();
     state.lesson.set_attempt(attempt);
     state.open_run(&link);
     if !waits_for_reader {
@@ -234,4 +297,45 @@ pub fn meets_goal(state: &PageState) -> Option<bool> {
     let task = state.guided_step()?.task.as_ref()?;
     let run = state.extras()?;
     is_at_rest.then(|| task.is_solved(run))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::explainers::REGISTRY;
+    use crate::state::tests::open;
+
+    #[test]
+    fn a_guess_leaves_no_change_that_the_controls_do_not_show() {
+        let mut hidden_changes = 0;
+        for entry in REGISTRY {
+            for lesson in teaching::lessons_of(entry) {
+                let guessed = lesson.steps.iter().filter(|step| !step.metadata.guess.is_empty());
+                for step in testkit::tier::sample(guessed) {
+                    let mut state = open(&link::write(&lesson.link(step.name)));
+                    state.answer(Default::default());
+                    play_guess(&mut state);
+                    state.finish_work();
+                    let Some(guess) = state.lesson.attempt.clone() else { continue };
+
+                    attempt_anew(&mut state, &|_| ());
+                    let after = state.lesson.attempt.clone().unwrap().link;
+                    assert_eq!(after.actions, step.link().actions, "{}", step.title);
+                    for (key, value) in &after.parts {
+                        let shows_it = |control: &teaching::lesson::Control| {
+                            control.input(state.run().schema()).unwrap().can_set(key, value)
+                        };
+                        let is_the_steps =
+                            step.link().parts.contains(&(key.clone(), value.clone()));
+                        assert!(
+                            is_the_steps || step.controls.iter().any(shows_it),
+                            "{key}={value}"
+                        );
+                    }
+                    hidden_changes += usize::from(after != guess.link);
+                }
+            }
+        }
+        assert!(hidden_changes > 0);
+    }
 }

@@ -109,6 +109,7 @@ fn show_step(state: &mut PageState, place: Place, run: StepRun) {
     state.lesson.move_to(Some(place));
     state.lesson.answer = run.answer;
     state.lesson.attempt = run.attempt;
+    state.lesson.presses.clear();
     state.lesson.is_altered = run.is_altered;
     state.messages = Default::default();
     state.messages.extend(run.complaints);

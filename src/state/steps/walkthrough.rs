@@ -78,6 +78,7 @@ fn end_at_last_event(state: &mut PageState, walkthrough: &Walkthrough) {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::state::steps::attempt;
     use crate::state::tests::{open, play_for};
 
     /// Does what the page does whenever the run's input has changed.
@@ -115,6 +116,25 @@ mod tests {
             times.push(state.runs.now());
         }
         assert!(times[0] < times[1]);
+    }
+
+    #[test]
+    fn a_button_acts_at_the_event_on_the_screen_and_undo_brings_the_script_back() {
+        let mut state = open("#/quorum?lesson=algorithm.3");
+        let position = |state: &mut PageState| record(state).beside(state.run()).position();
+        let position_before = position(&mut state);
+        let script = state.run().link().actions;
+        let now = state.runs.now();
+        assert!(script.iter().any(|(at, _)| *at > now));
+
+        state.act("crash(2)");
+        let mut expected: Vec<_> = script.iter().filter(|(at, _)| *at <= now).cloned().collect();
+        expected.push((now, "crash(2)".into()));
+        assert_eq!(state.run().link().actions, expected);
+
+        attempt::undo_press(&mut state);
+        assert_eq!((state.run().link().actions, &state.lesson.attempt), (script, &None));
+        assert_eq!(position(&mut state), position_before);
     }
 
     #[test]

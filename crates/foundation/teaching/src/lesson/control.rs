@@ -271,11 +271,13 @@ pub struct Attempt {
     pub link: Link,
     /// The simulated time at which playback stops, and a task is judged.
     pub until: Micros,
+    /// Whether the changes are those of the step's guess, and not the reader's own.
+    pub is_guess: bool,
 }
 
 impl Attempt {
     pub fn new(link: Link, until: Micros) -> Attempt {
-        Attempt { until: until.max(link.at.unwrap_or(0)), link }
+        Attempt { until: until.max(link.at.unwrap_or(0)), link, is_guess: false }
     }
 
     /// Gives the link's parameter `key`, such as a setting, a new value.
