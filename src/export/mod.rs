@@ -136,12 +136,12 @@ fn content(
 ) -> Pictures {
     let figure = if let Subject::Figure(figure) = &options.subject { Some(figure) } else { None };
     let is_landscape = height.is_some_and(|height| width >= LANDSCAPE * height);
-    let chart_beside = figure.filter(|figure| is_landscape && figure.has_chart());
+    let chart_beside = figure.filter(|figure| is_landscape && figure.chart().is_some());
     let mut below = Vec::new();
     if let Some((figure, run)) = figure.zip(runs.first()) {
         below.extend(figure.numbers_scene(run.player, width));
         if chart_beside.is_none() {
-            below.extend(figure.chart_scene(width, None));
+            below.extend(figure.chart_scene(run.player, width, None));
         }
         below.push(figure.caption_scene(width));
     }
@@ -168,8 +168,8 @@ fn content(
     for part in &mut all.parts {
         part.x += margin;
     }
-    if let Some(figure) = chart_beside
-        && let Some(chart) = figure.chart_scene(width * CHART_SHARE, Some(room.height))
+    if let Some((figure, run)) = chart_beside.zip(runs.first())
+        && let Some(chart) = figure.chart_scene(run.player, width * CHART_SHARE, Some(room.height))
     {
         all.put(width - chart.width, 0.0, chart);
     }

@@ -1,14 +1,62 @@
 //! Exports a run's readouts, events and chart data as tables.
 
+use super::figure::Description;
 use draw::chart::{Chart, Plot};
 use explainer::{Player, Table, Tone, Verdict};
 use sim::{decimal, time};
+use teaching::handout;
 
 /// The runs to export, as `(name, player)`: one unnamed run, or two named runs in a comparison.
 pub type Runs<'a> = [(&'a str, &'a dyn Player)];
 
+const CHART_HEAD: [&str; 6] = ["chart", "series", "x", "y", "x_is", "y_is"];
 const NUMERIC_COLUMNS: &[&str] = &["time_s", "value", "since_s", "x", "y"];
 const SENTENCE_COLUMNS: &[&str] = &["what", "detail", "chart", "series", "x_is", "y_is"];
+
+/// All tables that a page can save.
+#[derive(Clone, Default, PartialEq)]
+pub struct Tables {
+    /// A calculator has a table of its own, which it offers in place of the others.
+    pub of_topic: Option<Table>,
+    pub readouts: Table,
+    pub events: Table,
+    pub charts: Table,
+}
+
+impl Tables {
+    /// Of the runs at their current moment.
+    pub fn of_runs(runs: &Runs) -> Tables {
+        Tables {
+            of_topic: of_topic(runs),
+            readouts: readouts(runs, None),
+            events: events(runs),
+            charts: charts(runs),
+        }
+    }
+
+    /// Of the moment at which an author's figure comes to rest, to which this moves the runs. The
+    /// readouts begin with the figure's own numbers, and the only chart is the figure's.
+    pub fn of_figure(
+        figure: &Description,
+        names: &[String],
+        runs: &mut [Box<dyn Player>],
+    ) -> Tables {
+        for run in runs.iter_mut() {
+            run.seek(figure.times.to);
+            handout::refine(&mut **run);
+        }
+        let runs = runs.iter().map(|run| &**run);
+        let runs: Vec<_> = names.iter().map(String::as_str).zip(runs).collect();
+        let first_run = runs.get(..1).unwrap_or_default();
+        let points = |_: &dyn Player| figure.chart().map(question_points).unwrap_or_default();
+        Tables {
+            of_topic: of_topic(&runs),
+            readouts: readouts(&runs, Some(figure)),
+            events: events(&runs),
+            charts: table(first_run, CHART_HEAD, points),
+        }
+    }
+}
 
 fn cells<const N: usize>(cells: [&str; N]) -> Vec<String> {
     cells.iter().map(|cell| cell.to_string()).collect()
@@ -38,7 +86,7 @@ fn table<const N: usize>(
 
 /// The table of a topic that has its own, such as a calculator. In a comparison, the first column
 /// names the run.
-pub fn of_topic(runs: &Runs) -> Option<Table> {
+fn of_topic(runs: &Runs) -> Option<Table> {
     let tables: Vec<_> =
         runs.iter().filter_map(|(name, player)| Some((*name, player.table()?))).collect();
     let (_, first) = tables.first()?;
@@ -57,15 +105,27 @@ fn plain(text: &str) -> String {
     text.chars().filter(|c| *c != ',').map(|c| if c == '−' { '-' } else { c }).collect()
 }
 
+/// Splits `1,200 ms` or `12%`. A text that does not begin with a number is all value.
+fn value_and_unit(text: &str) -> (String, &str) {
+    let unit = text.trim_start_matches(|c: char| c.is_ascii_digit() || ".,−".contains(c));
+    let value = plain(&text[..text.len() - unit.len()]);
+    if decimal::parse(&value).is_some() { (value, unit.trim_start()) } else { (text.into(), "") }
+}
+
 /// A number with at most nine decimals and no trailing zeros.
 fn number(v: f64) -> String {
     decimal::trimmed(v, 9)
 }
 
 /// A table of the readouts and checks that the page shows at the current moment of each run.
-pub fn readouts(runs: &Runs) -> Table {
+fn readouts(runs: &Runs, figure: Option<&Description>) -> Table {
     table(runs, ["time_s", "kind", "key", "value", "unit", "what", "since_s"], |player| {
         let now = time::seconds(player.now());
+        let shown =
+            figure.into_iter().flat_map(|figure| figure.numbers(player)).map(|(name, text)| {
+                let (value, unit) = value_and_unit(&text);
+                cells([&now, "shown", "", &value, unit, &name, ""])
+            });
         let labelled = player.readouts().into_iter().filter(|readout| !readout.label.is_empty());
         let readouts = labelled.map(|readout| {
             // If the text on the page is a number, it is exported with the page's rounding, in a
@@ -85,12 +145,12 @@ pub fn readouts(runs: &Runs) -> Table {
             };
             cells([&now, "check", check.key, value, "", check.claim, &since])
         });
-        readouts.chain(checks).collect()
+        shown.chain(readouts).chain(checks).collect()
     })
 }
 
 /// A table of the events of each run up to its current moment.
-pub fn events(runs: &Runs) -> Table {
+fn events(runs: &Runs) -> Table {
     table(runs, ["time_s", "what", "detail", "tone", "about"], |player| {
         let row = |event: &explainer::Event| {
             let tone = match event.tone {
@@ -107,10 +167,23 @@ pub fn events(runs: &Runs) -> Table {
 }
 
 /// A table of the data in the charts, with one point in each row.
-pub fn charts(runs: &Runs) -> Table {
-    table(runs, ["chart", "series", "x", "y", "x_is", "y_is"], |player| {
-        player.charts().iter().flat_map(points).collect()
-    })
+fn charts(runs: &Runs) -> Table {
+    table(runs, CHART_HEAD, |player| player.charts().iter().flat_map(points).collect())
+}
+
+/// The values of a question's chart, as it writes them at its dot.
+fn question_points(chart: &questions::Chart) -> Vec<Vec<String>> {
+    let setting = &chart.scale.label;
+    let mut rows = Vec::new();
+    for series in &chart.series {
+        for (index, stop) in chart.scale.stops.iter().enumerate() {
+            let text = series.text(index);
+            let (y, y_unit) = value_and_unit(&text);
+            let (x, x_unit) = value_and_unit(&stop.label);
+            rows.push(cells([setting, &series.label, &x, &y, x_unit, y_unit]));
+        }
+    }
+    rows
 }
 
 fn points(chart: &Chart) -> Vec<Vec<String>> {
@@ -188,7 +261,7 @@ mod tests {
     #[test]
     fn readouts_are_those_of_the_page() {
         let player = player(BROKEN);
-        let table = readouts(&[("", &*player)]);
+        let table = readouts(&[("", &*player)], None);
         for readout in player.readouts().into_iter().filter(|it| !it.label.is_empty()) {
             let row = table.rows.iter().find(|row| row[2] == readout.key).expect("each has a row");
             assert_eq!(
@@ -239,7 +312,7 @@ mod tests {
     fn compared_runs_say_whose_a_row_is() {
         let a = player("#/quorum");
         let b = player("#/quorum?w=1");
-        let table = readouts(&[("A", &*a), ("B: W: 1", &*b)]);
+        let table = readouts(&[("A", &*a), ("B: W: 1", &*b)], None);
         assert_eq!(table.head[0], "run");
         assert!(table.rows.iter().all(|row| row.len() == table.head.len()));
         assert!(

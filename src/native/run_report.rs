@@ -3,12 +3,13 @@
 use super::{lessons, links, print_line};
 use explainer::{Entry, Player, Verdict, revision};
 use link::{Complaint, Link};
+use moving_parts::state::second_run;
 use sim::time;
 use std::io::{self, Write};
 use teaching::{Step, handout, lesson::archive};
 
-/// Prints any errors in the fragment, the events, and the final checks and readouts. Fails after
-/// that if the fragment has errors.
+/// Prints any errors in the fragment, and for each run its caveats, its events, and its final checks
+/// and readouts. Fails after that if the fragment has errors.
 pub fn print(fragment: &str) -> io::Result<()> {
     let (link, mut complaints) = links::parse(fragment);
     let entry = links::topic(&link.slug)?;
@@ -33,13 +34,25 @@ pub fn print(fragment: &str) -> io::Result<()> {
         }
     };
 
+    let second = link.versus.clone().map(|wanted| second_run(&*player, wanted, &mut complaints));
     for complaint in &complaints {
         print_line!("! {}: {}", complaint.part, complaint.why);
     }
-    print_events_and_checks(&*player);
-    while player.refine() {}
-    print_text_and_readouts(&mut *player);
+    print_run(&mut *player);
+    if let Some(mut second) = second {
+        print_line!("Compared with {}", link::write(&second.link()));
+        print_run(&mut *second);
+    }
     links::ensure_valid(&complaints)
+}
+
+fn print_run(player: &mut dyn Player) {
+    for caveat in player.caveats() {
+        print_line!("Note: {caveat}");
+    }
+    print_events_and_checks(player);
+    while player.refine() {}
+    print_text_and_readouts(player);
 }
 
 /// Prints a step's table of alternatives, and then the same with its fault.

@@ -3,7 +3,7 @@
 //! The second run is the first one with *overrides*, which are `(key, value)` pairs as a link
 //! spells them. Each explainer suggests a comparison, for users who have changed nothing yet.
 
-use super::runs::Overrides;
+use super::runs::{Overrides, overridden};
 use super::{Changed, PageState, Side};
 use explainer::player::SettingsAccess;
 use explainer::{Assignment, PlainPlayer, Player, SettingSpec};
@@ -63,6 +63,18 @@ pub(super) fn suggestion(settings: &dyn SettingsAccess) -> Overrides {
             link_part(setting.spec, value)
         })
         .collect()
+}
+
+/// Computes the run that a link with `vs.` shows beside `first`, at the same moment.
+pub fn second_run(
+    first: &dyn Player,
+    wanted: Overrides,
+    complaints: &mut Vec<Complaint>,
+) -> Box<dyn Player> {
+    let overrides = usable_overrides(first, wanted, complaints);
+    let (second, more) = first.open_beside(&overridden(first.link(), &overrides));
+    complaints.extend(more);
+    second
 }
 
 /// Those of the `wanted` settings that the second run can have. If there are none, the explainer's

@@ -52,6 +52,7 @@ mod workbench;
 
 pub use address::HistoryEntry;
 pub use changes::{Changed, Changes};
+pub use comparison::second_run;
 pub use environment::{Environment, Host};
 pub use explore::asking::take_question;
 pub use explore::counterexample::Difference;

@@ -65,6 +65,15 @@ pub struct Runs {
     pending: Pending,
 }
 
+/// The link of the second run, given that of the first.
+pub(super) fn overridden(mut link: Link, overrides: &Overrides) -> Link {
+    for (key, value) in overrides {
+        link.parts.retain(|(known, _)| known != key);
+        link.parts.push((key.clone(), value.clone()));
+    }
+    link
+}
+
 impl Runs {
     pub(super) fn new(first: Box<dyn PlainPlayer>) -> Runs {
         Runs {
@@ -140,12 +149,7 @@ impl Runs {
 
     /// Begins to compute the second run, at the same moment as the first.
     pub(super) fn begin_second(&self) -> Box<dyn PlainOpening> {
-        let mut link: Link = self.first().link();
-        for (key, value) in &self.overrides {
-            link.parts.retain(|(known, _)| known != key);
-            link.parts.push((key.clone(), value.clone()));
-        }
-        self.first().begin_plain_beside(&link)
+        self.first().begin_plain_beside(&overridden(self.first().link(), &self.overrides))
     }
 
     pub(super) fn set_second(&mut self, player: Option<Box<dyn PlainPlayer>>) {

@@ -5,6 +5,7 @@ use super::MARGIN;
 use super::texts::{Font, NUMBER, PLAIN, SOFT};
 use crate::markup::question_chart::{Axis, heading, is_cost, keep_results, labelled_stops, pieces};
 use draw::scene::{Anchor, Face, Ink, Layer, Scene, Seg, Shape, Stroke, Token};
+use explainer::Player;
 use questions::{Chart, Series};
 use sketch::Area;
 
@@ -22,24 +23,28 @@ pub struct Finished {
     chart: Chart,
     heading: String,
     note: String,
-    /// The index of the stop that the picture shows.
-    dot: Option<usize>,
 }
 
 impl Finished {
-    pub fn new(mut chart: Chart, note: String, results: &[String], dot: Option<usize>) -> Finished {
+    pub fn new(mut chart: Chart, note: String, results: &[String]) -> Finished {
         let heading = heading(Some(&chart)).replace("**", "");
         keep_results(&mut chart, results);
-        Finished { chart, heading, note, dot }
+        Finished { chart, heading, note }
     }
 
-    /// Curves grow or shrink to give the scene the `height`, as far as they can.
-    pub fn scene(&self, width: f32, height: Option<f32>) -> Scene {
+    pub fn data(&self) -> &Chart {
+        &self.chart
+    }
+
+    /// The dot is where `run` is now. Curves grow or shrink to give the scene the `height`, as far
+    /// as they can.
+    pub fn scene(&self, run: &dyn Player, width: f32, height: Option<f32>) -> Scene {
+        let dot = self.chart.scale.position(run);
         let room = width - 2.0 * MARGIN;
         let mut live = Layer::default();
         let top = HEADING.paragraph(&mut live, &self.heading, (MARGIN, GAP), room) + GAP;
         let bottom = if self.chart.scale.is_choice() {
-            self.draw_rows(&mut live, top, room)
+            self.draw_rows(&mut live, dot, top, room)
         } else {
             let lines_below = 2 + SOFT.lines(&self.note, room).len();
             let below = lines_below as f32 * SOFT.line_height() + 4.0 * GAP;
@@ -47,7 +52,7 @@ impl Finished {
             let each = (all / self.chart.series.len().max(1) as f32).max(LEAST_CURVE_HEIGHT);
             let mut area = Area { x: MARGIN, y: top, w: room, h: each };
             for series in &self.chart.series {
-                self.draw_curve(&mut live, series, area);
+                self.draw_curve(&mut live, series, dot, area);
                 area.y += each;
             }
             self.draw_ticks(&mut live, area.padded(DOT_RADIUS, 0.0))
@@ -57,10 +62,10 @@ impl Finished {
         Scene { width, height, live, ..Scene::default() }
     }
 
-    fn draw_curve(&self, layer: &mut Layer, series: &Series, area: Area) {
+    fn draw_curve(&self, layer: &mut Layer, series: &Series, dot: Option<usize>, area: Area) {
         let axis = Axis::of(series);
         let colour = colour_of(series);
-        let value = self.dot.map(|dot| series.text(dot)).unwrap_or_default();
+        let value = dot.map(|dot| series.text(dot)).unwrap_or_default();
         let name = format!("{}{}", series.label, axis.remark());
         let name_room = area.w - NUMBER.width_of(&value) - GAP;
         let below_name = PLAIN.paragraph(layer, &name, (area.x, area.y + GAP), name_room);
@@ -96,7 +101,7 @@ impl Finished {
             let words = format!("shaded: {}", series.metric.band);
             layer.add(SOFT.text(&words, (plot.middle().x, plot.y + SOFT.size), Anchor::Middle));
         }
-        if let Some((x, y)) = self.dot.and_then(|dot| Some(at(dot, series.mean(dot)?))) {
+        if let Some((x, y)) = dot.and_then(|dot| Some(at(dot, series.mean(dot)?))) {
             let stem = Stroke::new(colour, 1.0);
             layer.add(Shape::Line { x1: x, y1: y, x2: x, y2: plot.bottom(), stroke: stem });
             let stroke = Some(Stroke::new(Token::Card, 2.0));
@@ -122,7 +127,7 @@ impl Finished {
     }
 
     /// A row for each option, with a bar for each result. Returns the y below the rows.
-    fn draw_rows(&self, layer: &mut Layer, top: f32, room: f32) -> f32 {
+    fn draw_rows(&self, layer: &mut Layer, dot: Option<usize>, top: f32, room: f32) -> f32 {
         let Chart { scale, series: columns, .. } = &self.chart;
         let bold = Font { weight: 600, ..PLAIN };
         let left = MARGIN + GAP;
@@ -137,7 +142,7 @@ impl Finished {
         y += GAP / 2.0;
 
         for (index, stop) in scale.stops.iter().enumerate() {
-            let is_shown = self.dot == Some(index);
+            let is_shown = dot == Some(index);
             if is_shown {
                 let stroke = Some(Stroke::new(Token::Soft, 1.0));
                 let h = ROW_HEIGHT;

@@ -45,9 +45,8 @@ pub struct Description {
 pub struct Describing {
     description: Description,
     chart: Option<(Plan, Job)>,
-    /// The names of the chart's results to draw, and the index of the stop with the dot.
+    /// The names of the chart's results to draw.
     results: Vec<String>,
-    dot: Option<usize>,
 }
 
 impl Describing {
@@ -74,12 +73,7 @@ impl Describing {
             let job = Job::new(entry, plan.trials(), plan.setting.runs());
             (plan, job)
         };
-        Describing {
-            description,
-            dot: plan.as_ref().and_then(|plan| plan.scale.position(run)),
-            chart: plan.map(with_job),
-            results: figure.results,
-        }
+        Describing { description, chart: plan.map(with_job), results: figure.results }
     }
 
     /// Computes until `is_time_up`, and returns whether there is more to do.
@@ -94,7 +88,7 @@ impl Describing {
         self.work(&|| false);
         let chart = self.chart.map(|(plan, job)| {
             let chart = plan.chart(&|trial| job.point(trial), 1.0);
-            chart::Finished::new(chart, plan.note, &self.results, self.dot)
+            chart::Finished::new(chart, plan.note, &self.results)
         });
         Description { chart, ..self.description }
     }
@@ -111,13 +105,23 @@ impl Description {
         numbers::scene(self, run, width)
     }
 
-    pub(super) fn has_chart(&self) -> bool {
-        self.chart.is_some()
+    /// The name and the value of each number that `numbers_scene` shows.
+    pub(super) fn numbers(&self, run: &dyn Player) -> Vec<(String, String)> {
+        numbers::all(self, run).into_iter().map(|number| (number.name, number.value)).collect()
+    }
+
+    pub(super) fn chart(&self) -> Option<&questions::Chart> {
+        self.chart.as_ref().map(chart::Finished::data)
     }
 
     /// The chart, as high as `height` if that is enough.
-    pub(super) fn chart_scene(&self, width: f32, height: Option<f32>) -> Option<Scene> {
-        Some(self.chart.as_ref()?.scene(width, height))
+    pub(super) fn chart_scene(
+        &self,
+        run: &dyn Player,
+        width: f32,
+        height: Option<f32>,
+    ) -> Option<Scene> {
+        Some(self.chart.as_ref()?.scene(run, width, height))
     }
 
     pub(super) fn caption_scene(&self, width: f32) -> Scene {

@@ -18,19 +18,33 @@ pub fn controls(figure: &Figure, run: &dyn Player) -> Vec<(String, String)> {
     working.filter_map(|control| Some((label_of(control, run), value_of(control, run)?))).collect()
 }
 
-/// Each number is a column with its name, its value, and perhaps its final value. `None` if the
-/// figure has no numbers.
-pub fn scene(figure: &Description, run: &dyn Player, width: f32) -> Option<Scene> {
+pub struct Number {
+    pub name: String,
+    pub value: String,
+    /// What a readout says of its final value, which may be nothing. `None` for a control.
+    final_words: Option<String>,
+}
+
+/// The controls' values, and the readouts at the current time of `run`.
+pub fn all(figure: &Description, run: &dyn Player) -> Vec<Number> {
     let mut numbers = Vec::new();
     for (label, value) in &figure.controls {
-        numbers.push((label.clone(), value.clone(), None));
+        numbers.push(Number { name: label.clone(), value: value.clone(), final_words: None });
     }
     for readout in &figure.readouts {
         let shown = readout.in_authors_run(run, run.now() == figure.times.to);
-        let value = format!("{} {}", shown.now.value, shown.now.unit);
-        let name = capitalised(&readout.at_rest.name);
-        numbers.push((name, value.trim_end().into(), Some(shown.final_words())));
+        numbers.push(Number {
+            name: capitalised(&readout.at_rest.name),
+            value: format!("{} {}", shown.now.value, shown.now.unit).trim_end().into(),
+            final_words: Some(shown.final_words()),
+        });
     }
+    numbers
+}
+
+/// Each number is a column. `None` if the figure has no numbers.
+pub fn scene(figure: &Description, run: &dyn Player, width: f32) -> Option<Scene> {
+    let numbers = all(figure, run);
     if numbers.is_empty() {
         return None;
     }
@@ -42,7 +56,7 @@ pub fn scene(figure: &Description, run: &dyn Player, width: f32) -> Option<Scene
     let mut top = GAP / 2.0;
     for row in numbers.chunks(columns) {
         let mut bottom = top;
-        for (column, (name, value, final_words)) in row.iter().enumerate() {
+        for (column, Number { name, value, final_words }) in row.iter().enumerate() {
             let x = MARGIN + column as f32 * pitch;
             let mut y = SOFT.paragraph(&mut live, name, (x, top), pitch - GAP);
             y = NUMBER.paragraph(&mut live, value, (x, y), pitch - GAP);

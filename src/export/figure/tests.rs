@@ -4,6 +4,7 @@ use super::*;
 use crate::explainers::REGISTRY;
 use crate::export::animated::{self, Plays, tests::assert_shows};
 use crate::export::film::{VideoSegment, shots};
+use crate::export::tables::Tables;
 use crate::export::{NamedRun, PictureOptions, sheet};
 use crate::markup::question_chart::{curves, heading};
 use crate::state::readouts::shown_results;
@@ -101,6 +102,64 @@ fn live(fragment: &str) -> (Scene, Vec<String>) {
     (state.runs.first_mut().scene(&view), below)
 }
 
+/// The chart in a file has the values that the live chart has at its dot, at the time of `run`.
+fn assert_dot_follows(figure: &Description, run: &dyn Player, fragment: &str) {
+    let Some(chart) = figure.chart().filter(|chart| !chart.scale.is_choice()) else { return };
+    let written = texts(&figure.chart_scene(run, USUAL_WIDTH as f32, None).unwrap());
+    let html = curves(chart, chart.scale.position(run)).written();
+    for (value, _) in html.split("<b>").skip(1).filter_map(|rest| rest.split_once("</b>")) {
+        let value = value.replace("&lt;", "<");
+        assert!(
+            value.is_empty() || written.contains(&value),
+            "{fragment} lacks {value} at {}",
+            run.now()
+        );
+    }
+}
+
+/// The CSV files have the figure's moment, numbers and chart, wherever its run is when they are
+/// saved.
+fn assert_tables_agree(figure: &Description, fragment: &str) {
+    let mut runs = open(fragment).runs.copies();
+    runs[0].seek(0);
+    let tables = Tables::of_figure(figure, &[String::new()], &mut runs);
+    let bare = |text: String| text.replace([' ', '\u{a0}', ','], "").replace('−', "-");
+
+    let rows = &tables.readouts.rows;
+    assert!(rows.iter().all(|row| row[0] == sim::time::seconds(figure.times.to)), "{fragment}");
+    let shown: Vec<_> = rows.iter().filter(|row| row[1] == "shown").collect();
+    assert_eq!(shown.len(), figure.controls.len() + figure.readouts.len(), "{fragment}");
+    let in_picture = figure.numbers_scene(&*runs[0], 2_000.0).map(|scene| texts(&scene).concat());
+    for row in shown {
+        let number = bare(format!("{}{}{}", row[5], row[3], row[4]));
+        assert!(bare(in_picture.clone().unwrap()).contains(&number), "{fragment} lacks {number}");
+    }
+
+    let mut of_chart = Vec::new();
+    for series in figure.chart().iter().flat_map(|chart| &chart.series) {
+        of_chart.extend((0..series.cells.len()).map(|stop| bare(series.text(stop))));
+    }
+    let in_table = tables.charts.rows.iter().map(|row| bare(format!("{}{}", row[3], row[5])));
+    assert_eq!(in_table.collect::<Vec<_>>(), of_chart, "{fragment}");
+}
+
+#[test]
+fn the_dot_moves_with_the_frames() {
+    let entry = crate::explainers::find("kafka").unwrap();
+    let question = questions::of(entry).iter().find(|it| it.name == "consumers").unwrap();
+    let chart = question.chart_name(question.charted_settings().next().unwrap());
+    let run = "partitions=4&consumers=2&do=1s:join;2s:join&t=20";
+    let fragment = format!("#/kafka?{run}&figure.chart={chart}");
+    let mut run = open(&fragment).runs.copies().remove(0);
+    let figure = Describing::begin(&*run).finish();
+    let dots = [0, figure.times.to].map(|at| {
+        run.seek(at);
+        assert_dot_follows(&figure, &*run, &fragment);
+        figure.chart().unwrap().scale.position(&*run)
+    });
+    assert_ne!(dots[0], dots[1]);
+}
+
 #[test]
 fn every_file_has_the_parts_and_numbers_of_the_live_figure() {
     for entry in testkit::tier::sample(REGISTRY) {
@@ -122,10 +181,13 @@ fn every_file_has_the_parts_and_numbers_of_the_live_figure() {
         for frame in frames {
             frame.go_to(&mut *run);
             assert_shows(&file, ms, &drawn(&mut *run, &options), &fragment);
+            assert_dot_follows(&figure, &*run, &fragment);
             ms += frame.hold / sim::MS;
         }
         let still = drawn(&mut *run, &options);
         assert_eq!(numbers(&still.parts[0].scene), numbers(&picture), "{fragment}");
+
+        assert_tables_agree(&figure, &fragment);
 
         let slide = PictureOptions { width: 1280, height: Some(720), ..options.clone() };
         let phone = PictureOptions { width: 360, ..options.clone() };

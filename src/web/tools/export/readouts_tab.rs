@@ -2,29 +2,50 @@
 
 use super::fields::Checkbox;
 use super::state::use_export;
-use crate::export::tables::{self, Runs};
+use super::subject;
+use crate::export::Subject;
+use crate::export::tables::Tables;
 use crate::web::dom::browser;
 use crate::web::dom::owned::Tasks;
-use crate::web::state::use_page;
+use crate::web::dom::remount::Remount;
+use crate::web::dom::signal::State;
+use crate::web::state::PageContext;
 use explainer::Table;
 use explainer::csv::Dialect;
 use leptos::prelude::*;
 
-/// Calls `read` with the title and the player of each of the page's runs.
-fn with_runs<T: Default>(read: fn(&Runs) -> T) -> T {
-    use_page().with_untracked(|state| {
+/// The error is a message for the user.
+async fn tables_of(page: PageContext) -> Result<Tables, String> {
+    let subject = subject::of(page, 0.0).await?;
+    Ok(page.with_untracked(|state| {
         let titles = state.run_titles();
+        if let Subject::Figure(figure) = &subject {
+            return Tables::of_figure(figure, &titles, &mut state.runs.copies());
+        }
         let runs = state.runs.iter().filter_map(|run| run.extras());
-        let runs: Vec<_> = titles.iter().map(String::as_str).zip(runs).collect();
-        read(&runs)
-    })
+        Tables::of_runs(&titles.iter().map(String::as_str).zip(runs).collect::<Vec<_>>())
+    }))
 }
 
 #[component]
 pub fn ReadoutsTab() -> impl IntoView {
-    match with_runs(tables::of_topic) {
-        Some(table) => view! { <TopicTable table /> }.into_any(),
-        None => view! { <RunTables /> }.into_any(),
+    let export = use_export();
+    let computed = State::new(None);
+    Tasks::new().spawn(async move {
+        match tables_of(export.page).await {
+            Ok(tables) => _ = computed.set(Some(tables)),
+            Err(why) => export.say(&why),
+        }
+    });
+    let content = |tables| match tables {
+        None => view! { <p class="soft">"Computing…"</p> }.into_any(),
+        Some(Tables { of_topic: Some(table), .. }) => view! { <TopicTable table /> }.into_any(),
+        Some(tables) => view! { <RunTables tables /> }.into_any(),
+    };
+    view! {
+        <div class="contents">
+            <Remount on=Memo::new(move |_| computed.get()) children=content />
+        </div>
     }
 }
 
@@ -55,20 +76,19 @@ fn TopicTable(table: Table) -> impl IntoView {
 }
 
 #[component]
-fn RunTables() -> impl IntoView {
-    let button = |label, suffix, tabulate: fn(&Runs) -> Table| {
-        let table = with_runs(tabulate);
+fn RunTables(tables: Tables) -> impl IntoView {
+    let button = |label, suffix, table: Table| {
         (!table.rows.is_empty()).then(|| view! { <CsvButton label suffix table /> })
     };
     view! {
         <p class="soft">
-            "CSV files with the values at this moment, for a spreadsheet or a program."
+            "CSV files with the values at the picture’s moment, for a spreadsheet or a program."
         </p>
         <DialectField />
         <div class="row">
-            {button("Readouts and checks", "-figures.csv", tables::readouts)}
-            {button("What happened", "-events.csv", tables::events)}
-            {button("Charts", "-charts.csv", tables::charts)}
+            {button("Readouts and checks", "-figures.csv", tables.readouts)}
+            {button("What happened", "-events.csv", tables.events)}
+            {button("Charts", "-charts.csv", tables.charts)}
         </div>
     }
 }
