@@ -13,6 +13,7 @@ pub mod paper;
 pub mod question_id;
 pub mod quiz;
 pub mod received;
+pub mod seal;
 pub mod secret;
 pub mod seeds;
 pub mod still;
@@ -187,12 +188,17 @@ pub fn minutes_for(exercise: &Exercise) -> u64 {
     (u64::from(exercise.seconds) * STUDENT_TIME_FACTOR + READING_SECONDS).div_ceil(60)
 }
 
-/// Eight characters that tell one exam from another: a digest of its seed and its exercises.
+/// Eight characters that tell one exam from another.
 pub fn code_of(link: &Link) -> String {
+    short_digest(&identity_of(link))
+}
+
+/// An exam's seed and its exercises.
+fn identity_of(link: &Link) -> String {
     let exercises = link.parts.iter().filter(|(key, _)| key == OURS || key == OWN);
     let texts: Vec<_> =
         exercises.map(|(_, value)| link::packed::unpack(value).unwrap_or_default()).collect();
-    short_digest(&format!("{} {}", link.seed.unwrap_or_default(), texts.join(",")))
+    format!("{} {}", link.seed.unwrap_or_default(), texts.join(","))
 }
 
 fn heading_of(title: &str) -> &str {

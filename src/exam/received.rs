@@ -45,6 +45,13 @@ impl Received {
     }
 }
 
+/// The hand-ins in these files, if all that can be read have the same name, and there is one.
+pub fn of_one_student(files: &[Received]) -> Option<Vec<HandIn>> {
+    let hand_ins: Vec<_> = files.iter().filter_map(|file| file.content.clone().ok()).collect();
+    let name = hand_ins.first()?.name.key();
+    hand_ins.iter().all(|hand_in| hand_in.name.key() == name).then_some(hand_ins)
+}
+
 pub fn too_many_files() -> String {
     format!("a table holds at most {MOST_FILES} files; mark the class in parts")
 }

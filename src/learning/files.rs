@@ -25,7 +25,7 @@ pub fn is_for_learning(name: &str, text: &str) -> bool {
     let is_part =
         |line: &str| ["## ", "- Format:", "- Run:"].iter().any(|start| line.starts_with(start));
     let is_lesson = text.trim_start().starts_with("# ") && text.lines().any(is_part);
-    let is_saved_data = backup::read(text).is_some();
+    let is_saved_data = backup::is_named(name) || backup::read(text).is_some();
     name.to_lowercase().ends_with(".md") || is_lesson || course::is_course(text) || is_saved_data
 }
 
@@ -35,6 +35,11 @@ pub fn recognise(mut files: Vec<(String, String)>) -> Result<Opened, String> {
         && let Some(items) = backup::read(text)
     {
         return items.map(Opened::Work);
+    }
+    if let [(name, _)] = &files[..]
+        && backup::is_named(name)
+    {
+        return Err("this file is empty, or has lost its beginning; save it again".into());
     }
     if let Some(index) = files.iter().position(|(_, text)| course::is_course(text)) {
         let (_, text) = files.remove(index);

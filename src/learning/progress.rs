@@ -50,6 +50,20 @@ pub struct Missed {
     pub due: Minutes,
 }
 
+/// How the question of a guess is stored. Only the article asks it, while a step's own question is
+/// asked step by step.
+pub const GUESS_PREFIX: &str = "Guess: ";
+
+fn is_guess(question: &str) -> bool {
+    question.starts_with(GUESS_PREFIX)
+}
+
+impl Missed {
+    pub fn is_guess(&self) -> bool {
+        is_guess(&self.question)
+    }
+}
+
 impl Progress {
     pub fn is_empty(&self) -> bool {
         self.lessons.is_empty() && self.course.is_none() && self.exercises.is_empty()
@@ -275,7 +289,9 @@ impl Visit {
     /// have passed, since the reader has just seen the answer.
     pub fn answered(&mut self, question: &str, is_right: bool, now: Minutes) {
         let step = self.step;
-        self.missed.retain(|missed| missed.step != step || (is_right && missed.due > now));
+        let is_same =
+            |missed: &Missed| missed.step == step && missed.is_guess() == is_guess(question);
+        self.missed.retain(|missed| !is_same(missed) || (is_right && missed.due > now));
         if !is_right {
             let due = now.saturating_add(DAYS_UNTIL_ASKED_AGAIN * DAY);
             self.missed.push(Missed { step, question: question.into(), due });

@@ -1,8 +1,8 @@
-//! One text file with all of a user's work. Between the file's first and last line, each item is
-//! written as it is stored. A backslash precedes any line of a body that looks like the file's own.
+//! One text file with a user's work. Between the file's first and last line, each item is written
+//! as it is stored. A backslash precedes any line of a body that looks like the file's own.
 
 use super::item::{self, with_unix_line_ends};
-use super::{Item, Kind, Store, migration};
+use super::{Id, Item, Kind, Store, migration};
 use crate::exam::hand_in::HandIn;
 use crate::learning::progress::Progress;
 
@@ -74,6 +74,22 @@ impl Layout {
     }
 }
 
+/// Whether a new backup has this item. Homework may be another student's, and has a file of its own.
+pub fn has(id: Id) -> bool {
+    id.kind != Kind::Homework
+}
+
+/// Whether a file has a backup's name. A browser may have added a number to it.
+pub fn is_named(file_name: &str) -> bool {
+    file_name.starts_with(FILE_NAME.trim_end_matches(".txt"))
+}
+
+/// Whether the file is a backup that ends before its first line does.
+fn is_stump(file: &str) -> bool {
+    let text = file.trim();
+    text.len() > COMMON_START.len() && LAYOUT.head.starts_with(text)
+}
+
 impl Store {
     /// The file's text.
     pub fn backup(&self) -> String {
@@ -81,9 +97,9 @@ impl Store {
             if LAYOUT.needs_backslash(line) { format!("\\{line}") } else { line.into() }
         };
         let mut file = format!("{}{FORMAT}\n", LAYOUT.head);
-        for item in self.all() {
+        for item in self.all().into_iter().filter(|item| has(item.id)) {
             let body = item.body.split_inclusive('\n').map(escaped).collect();
-            file += &Item { body, is_in_file: true, ..item }.write();
+            file += &Item { body, ..item }.write();
             file.push('\n');
         }
         file + LAYOUT.end + "\n"
@@ -93,6 +109,9 @@ impl Store {
 /// The items in a backup of this or an earlier release, or why it cannot be read. `None` if the
 /// text is no backup.
 pub fn read(file: &str) -> Option<Result<Vec<Item>, String>> {
+    if is_stump(file) {
+        return Some(Err("this file is cut off; save it again".into()));
+    }
     if !LAYOUT.begins(file) {
         return migration::read_file(file);
     }

@@ -6,9 +6,17 @@ use crate::learning::writing::Writing;
 
 /// How to take back a command.
 pub(super) enum Undo {
-    Rename { before: Item, new_title: String },
+    Rename {
+        before: Item,
+        new_title: String,
+    },
     RemoveCopy(Item),
-    Restore(Item),
+    Restore {
+        item: Item,
+        versions: Vec<Item>,
+        /// The store's `latest_beginning` of homework at the time of the deletion.
+        beginning: Option<String>,
+    },
 }
 
 /// A lecture's title is a part of its Markdown.
@@ -42,14 +50,20 @@ impl Store {
 
     pub fn delete(&mut self, id: Id) {
         // Undo has to restore the shared version too, if this tab has one of its own.
-        self.retry();
+        self.merge_waiting();
         let Some(item) = self.get(id) else { return };
-        self.undo.push(Undo::Restore(item));
+        let versions = self.take_versions(id);
+        self.undo.push(Undo::Restore { item, versions, beginning: self.latest_beginning() });
         self.remove(id);
     }
 
     pub fn can_undo(&self) -> bool {
-        !self.undo.is_empty()
+        self.undo.last().is_some_and(|undo| match undo {
+            Undo::Restore { item, beginning, .. } if item.id.kind == Kind::Homework => {
+                *beginning == self.latest_beginning()
+            }
+            Undo::Restore { .. } | Undo::RemoveCopy(_) | Undo::Rename { .. } => true,
+        })
     }
 
     /// Makes this tab's commands final.
@@ -59,8 +73,14 @@ impl Store {
 
     /// Takes back this tab's latest command, and returns a message that says what has happened.
     pub fn undo(&mut self) -> Option<String> {
+        if !self.can_undo() {
+            return None;
+        }
         Some(match self.undo.pop()? {
-            Undo::Restore(item) => {
+            Undo::Restore { item, versions, .. } => {
+                for version in versions.iter().rev() {
+                    self.keep_version(version);
+                }
                 let message = format!("Restored “{}”.", item.title());
                 // There is new progress as soon as the reader opens a lesson.
                 if self.get(item.id).is_some() {

@@ -3,6 +3,8 @@
 //! ```text
 //! Moving Parts item sheet-7 saved=1799071200000 in-file=0 other-version=0 name=Our%20shop
 //! ```
+//!
+//! Format 1 requires `in-file`, which has no meaning: a page cannot know that a download happened.
 
 use crate::exam::hand_in::HandIn;
 use crate::learning::title_of;
@@ -90,8 +92,6 @@ pub struct Item {
     pub id: Id,
     /// The time of the latest change, in milliseconds since 1970. See `has_date`.
     pub saved_at: u64,
-    /// Whether the user has a file with this version.
-    pub is_in_file: bool,
     /// Whether the store has split this off an item, because two edits could not be merged.
     pub is_other_version: bool,
     /// The name that the user has given. If it is empty, the title comes from the body.
@@ -111,7 +111,6 @@ impl Item {
         Item {
             id,
             saved_at,
-            is_in_file: false,
             is_other_version: false,
             name: String::new(),
             body: with_unix_line_ends(body),
@@ -146,10 +145,9 @@ impl Item {
 
     pub(super) fn write(&self) -> String {
         format!(
-            "{HEAD}{} saved={} in-file={} other-version={} name={}\n{}",
+            "{HEAD}{} saved={} in-file=0 other-version={} name={}\n{}",
             self.id,
             self.saved_at,
-            u8::from(self.is_in_file),
             u8::from(self.is_other_version),
             link::encode(&self.name),
             self.body
@@ -159,11 +157,10 @@ impl Item {
     pub(super) fn read(text: &str) -> Option<Item> {
         let (header, body) = text.strip_prefix(HEAD)?.split_once('\n')?;
         let fields: Vec<_> = header.split_whitespace().collect();
-        let [id, saved_at, in_file, other_version, name] = fields[..] else { return None };
+        let [id, saved_at, _in_file, other_version, name] = fields[..] else { return None };
         Some(Item {
             id: Id::read(id)?,
             saved_at: saved_at.strip_prefix("saved=")?.parse().ok()?,
-            is_in_file: in_file.strip_prefix("in-file=")? == "1",
             is_other_version: other_version.strip_prefix("other-version=")? == "1",
             name: link::decode(name.strip_prefix("name=")?),
             body: body.into(),

@@ -172,6 +172,7 @@ impl Store {
         let is_adopted =
             matches!(item.id.kind, Kind::Lecture | Kind::Sheet) && self.get(item.id).is_some();
         let id = if is_adopted { item.id } else { self.add(item).0 };
+        self.flush();
         self.is_stored(id)
     }
 
@@ -183,6 +184,7 @@ impl Store {
         let (fresh, edited) = stored.split_once('\n')?;
         let body = Drafts { fresh, edited }.body("", fragment);
         let (id, _) = self.add(Item::new(Id::derived(Kind::Figure, &stored), &body, (self.now)()));
+        self.flush();
         if self.is_stored(id) {
             self.tab.remove(&key);
         }

@@ -17,6 +17,7 @@ pub enum Outcome {
 impl Store {
     /// Returns the id under which the store has the item now.
     pub fn add(&mut self, item: Item) -> (Id, Outcome) {
+        self.unlock_for(&item);
         let id = item.id;
         let before = self.all_of(id.kind);
         let is_same = |known: &&Item| known.body == item.body && known.name == item.name;
@@ -44,36 +45,52 @@ impl Store {
         }
     }
 
-    /// Adds the items of a file, and returns a message that says what they have added.
-    pub fn add_file(&mut self, items: Vec<Item>) -> String {
-        let add = |item: Item| (item.id.kind, self.add(Item { is_in_file: true, ..item }).1);
-        let outcomes: Vec<_> = items.into_iter().map(add).collect();
-        if outcomes.is_empty() {
+    pub fn add_file(&mut self, items: Vec<Item>) -> Additions {
+        Additions(items.into_iter().map(|item| self.add(item)).collect())
+    }
+}
+
+/// What has become of each item of a file.
+pub struct Additions(Vec<(Id, Outcome)>);
+
+impl Additions {
+    /// Says what the file has added. Only after a flush does the store know what did not fit.
+    pub fn message(&self, store: &Store) -> String {
+        if self.0.is_empty() {
             return "This file has no work in it.".into();
         }
-        let sentence = |(start, outcome)| {
-            let things = things_with(outcome, &outcomes);
-            (!things.is_empty()).then(|| format!("{start} {}.", listed(&things)))
-        };
-        let starts = [
+        let mut sentences = Vec::new();
+        for (start, outcome) in [
             ("Added", Outcome::Added),
             ("Merged the file’s changes into", Outcome::Merged),
             ("Kept both versions of", Outcome::BothKept),
             ("This browser already had", Outcome::Known),
-        ];
-        starts.into_iter().filter_map(sentence).collect::<Vec<_>>().join(" ")
+        ] {
+            let things =
+                self.things(|id, its_outcome| its_outcome == outcome && store.is_stored(id));
+            sentences.extend(things.map(|things| format!("{start} {things}.")));
+        }
+        if let Some(things) = self.things(|id, _| !store.is_stored(id)) {
+            sentences.push(format!(
+                "The browser’s storage has no room for {things}, which only this tab has now. \
+                 Keep the file."
+            ));
+        }
+        sentences.join(" ")
     }
-}
 
-/// Such as “2 lectures” and “your progress”.
-fn things_with(outcome: Outcome, outcomes: &[(Kind, Outcome)]) -> Vec<String> {
-    let in_words = |kind: Kind| {
-        let number = outcomes.iter().filter(|found| **found == (kind, outcome)).count();
-        (number > 0).then(|| match kind {
-            Kind::Progress => "your progress".into(),
-            Kind::Homework => count(number, "homework assignment"),
-            _ => count(number, kind.noun()),
-        })
-    };
-    Kind::ALL.into_iter().filter_map(in_words).collect()
+    /// Such as “2 lectures and your progress”. `None` if no item is wanted.
+    fn things(&self, is_wanted: impl Fn(Id, Outcome) -> bool) -> Option<String> {
+        let in_words = |kind: Kind| {
+            let of_kind = self.0.iter().filter(|(id, _)| id.kind == kind);
+            let number = of_kind.filter(|(id, outcome)| is_wanted(*id, *outcome)).count();
+            (number > 0).then(|| match kind {
+                Kind::Progress => "your progress".into(),
+                Kind::Homework => count(number, "homework assignment"),
+                _ => count(number, kind.noun()),
+            })
+        };
+        let things: Vec<String> = Kind::ALL.into_iter().filter_map(in_words).collect();
+        (!things.is_empty()).then(|| listed(&things))
+    }
 }

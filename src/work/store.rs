@@ -3,15 +3,12 @@
 use super::commands::Undo;
 use super::merge::{Merged, merge};
 use super::{Id, Item, Kind};
+use crate::exam::seal::Seal;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// An item's key is this and its id. A later format gets other keys, so that an older page cannot
 /// damage it.
 const ITEM_PREFIX: &str = "moving-parts.work.1.";
-/// With the name of an editor after it, the key of the id that the editor has open.
-const OPEN_PREFIX: &str = "moving-parts.open.1.";
-/// In both storages, the key of the id of the lecture that was opened last.
-const OPEN_LECTURE_KEY: &str = "moving-parts.open.1.lecture";
 
 /// One of the browser's stores of texts. It may be full or blocked.
 pub trait Storage {
@@ -22,21 +19,33 @@ pub trait Storage {
     fn remove(&self, key: &str);
 }
 
-/// A version of an item that the shared storage has refused.
-struct Unstored {
-    item: Item,
-    /// The digest of the body in the shared storage, which this version is to replace.
-    replaces: u64,
+/// Which pages can read the storage.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Readers {
+    OurSite,
+    /// Homework is sealed then.
+    AllLocalFiles,
 }
 
-impl Unstored {
+/// This tab's version of an item, which is not in the shared storage yet.
+struct Waiting {
+    item: Item,
+    /// The `digest_of` the version in the shared storage that this one is to replace.
+    replaces: u64,
+    /// That version. It is `None` also after a reload.
+    base: Option<Item>,
+    is_refused: bool,
+}
+
+impl Waiting {
     fn write(&self) -> String {
         format!("{}\n{}", self.replaces, self.item.write())
     }
 
-    fn read(text: &str) -> Option<Unstored> {
+    fn read(text: &str) -> Option<Waiting> {
         let (replaces, item) = text.split_once('\n')?;
-        Some(Unstored { item: Item::read(item)?, replaces: replaces.parse().ok()? })
+        let item = Item::read(item)?;
+        Some(Waiting { item, replaces: replaces.parse().ok()?, base: None, is_refused: true })
     }
 }
 
@@ -44,50 +53,77 @@ impl Unstored {
 pub struct Store {
     /// Shared by all tabs.
     pub(super) shared: Box<dyn Storage>,
-    /// Ends with the tab. It has a copy of `unstored`, so that a reload loses nothing.
+    /// Ends with the tab. It has a copy of what `shared` has refused, so that a reload loses
+    /// nothing.
     pub(super) tab: Box<dyn Storage>,
+    pub(super) readers: Readers,
+    /// The keys of the homeworks whose links this page has seen.
+    pub(super) seals: BTreeSet<Seal>,
     /// Milliseconds since 1970.
     pub(super) now: fn() -> u64,
-    unstored: BTreeMap<Id, Unstored>,
-    /// The items that this tab has changed.
-    edited: BTreeSet<Id>,
+    waiting: BTreeMap<Id, Waiting>,
+    /// The items that this tab has changed since it last started a download of them.
+    not_downloaded: BTreeSet<Id>,
     /// The items that this tab has deleted.
     pub(super) deleted: BTreeSet<Id>,
+    /// Whether the next edit is a paste or an import.
+    pub(super) expects_replacement: bool,
     /// The latest is last.
     pub(super) undo: Vec<Undo>,
 }
 
-fn key_of(id: Id) -> String {
+pub(super) fn key_of(id: Id) -> String {
     format!("{ITEM_PREFIX}{id}")
 }
 
-fn ids_in(storage: &dyn Storage) -> impl Iterator<Item = Id> + use<> {
+pub(super) fn ids_in(storage: &dyn Storage) -> impl Iterator<Item = Id> + use<> {
     storage.keys().into_iter().filter_map(|key| Id::read(key.strip_prefix(ITEM_PREFIX)?))
+}
+
+fn digest_of(item: Option<&Item>) -> u64 {
+    sim::digest(&item.map(|item| &item.body))
 }
 
 impl Store {
     /// Also takes over what earlier releases have stored.
-    pub fn open(shared: Box<dyn Storage>, tab: Box<dyn Storage>, now: fn() -> u64) -> Store {
-        let before_reload = |id| Some((id, Unstored::read(&tab.get(&key_of(id))?)?));
-        let unstored = ids_in(&*tab).filter_map(before_reload).collect();
+    pub fn open(
+        shared: Box<dyn Storage>,
+        tab: Box<dyn Storage>,
+        readers: Readers,
+        now: fn() -> u64,
+    ) -> Store {
         let mut store = Store {
             shared,
             tab,
+            readers,
+            seals: BTreeSet::new(),
             now,
-            unstored,
-            edited: BTreeSet::new(),
+            waiting: BTreeMap::new(),
+            not_downloaded: BTreeSet::new(),
             deleted: BTreeSet::new(),
+            expects_replacement: false,
             undo: Vec::new(),
         };
-        store.retry();
+        store.resume_waiting();
         store.migrate();
+        store.seal_open_homework();
         store
+    }
+
+    /// Takes up the versions that were waiting before a reload, as far as they can be read.
+    pub(super) fn resume_waiting(&mut self) {
+        for id in ids_in(&*self.tab) {
+            let text = self.tab.get(&key_of(id)).and_then(|value| self.unsealed(value));
+            if let Some(waiting) = text.and_then(|text| Waiting::read(&text)) {
+                self.waiting.entry(id).or_insert(waiting);
+            }
+        }
     }
 
     /// The version that this tab sees.
     pub fn get(&self, id: Id) -> Option<Item> {
-        match self.unstored.get(&id) {
-            Some(unstored) => Some(unstored.item.clone()),
+        match self.waiting.get(&id) {
+            Some(waiting) => Some(waiting.item.clone()),
             None => self.read_shared(id),
         }
     }
@@ -98,7 +134,7 @@ impl Store {
     }
 
     fn read_shared(&self, id: Id) -> Option<Item> {
-        Item::read(&self.shared.get(&key_of(id))?)
+        Item::read(&self.unsealed(self.shared.get(&key_of(id))?)?)
     }
 
     /// Every item, the most recently changed one first.
@@ -112,7 +148,7 @@ impl Store {
 
     fn all_where(&self, is_wanted: impl Fn(&Id) -> bool) -> Vec<Item> {
         let mut by_date = BTreeMap::new();
-        for id in ids_in(&*self.shared).chain(self.unstored.keys().copied()).filter(is_wanted) {
+        for id in ids_in(&*self.shared).chain(self.waiting.keys().copied()).filter(is_wanted) {
             if let Some(item) = self.get(id) {
                 by_date.insert((item.saved_at, id), item);
             }
@@ -136,8 +172,9 @@ impl Store {
         if body == base {
             return;
         }
-        self.edited.insert(id);
+        self.not_downloaded.insert(id);
         let Some(theirs) = self.get(id) else { return self.put(Item::new(id, body, (self.now)())) };
+        self.keep_version_before_edit(&theirs, base, body);
         let mine = Item { body: body.into(), ..self.touched(theirs.clone()) };
         let merged = self.merged(Some(base), mine, theirs);
         self.put(merged);
@@ -147,17 +184,18 @@ impl Store {
     /// back.
     pub(super) fn touched(&self, item: Item) -> Item {
         let saved_at = (self.now)().max(item.saved_at.saturating_add(1));
-        Item { saved_at, is_in_file: false, ..item }
+        Item { saved_at, ..item }
     }
 
     /// Merges two versions of an item. Where they conflict, the result has `mine`, and `theirs` is
     /// stored as another version.
     pub(super) fn merged(&mut self, base: Option<&str>, mine: Item, theirs: Item) -> Item {
         let Merged { body, other_version } = merge(mine.id.kind, base, &mine.body, &theirs.body);
+        let their_time = theirs.saved_at;
         if let Some(body) = other_version {
             self.keep_other_version(Item { body, ..theirs });
         }
-        Item { is_in_file: mine.is_in_file && body == mine.body, body, ..mine }
+        Item { body, saved_at: mine.saved_at.max(their_time), ..mine }
     }
 
     /// The same conflict gives the same id, so opening a file twice adds nothing.
@@ -168,113 +206,116 @@ impl Store {
         }
     }
 
-    /// Writes an item to the shared storage, or else keeps it in this tab.
-    pub(super) fn put(&mut self, mut item: Item) {
-        let id = item.id;
-        let stored = self.read_shared(id);
-        let replaces = sim::digest(&stored.as_ref().map(|stored| &stored.body));
-        // While this tab could not store its version, another tab may have stored one.
-        let waiting = self.unstored.remove(&id);
-        if waiting.is_some_and(|waiting| waiting.replaces != replaces)
-            && let Some(theirs) = stored
-        {
-            item = self.merged(None, item, theirs);
+    /// Makes this the tab's version of the item. It waits for `flush`.
+    pub(super) fn put(&mut self, item: Item) {
+        if let Some(waiting) = self.waiting.get_mut(&item.id) {
+            waiting.item = item;
+            return;
         }
-
-        let key = key_of(id);
-        let text = item.write();
-        if self.shared.set(&key, &text) && self.shared.get(&key) == Some(text) {
-            self.tab.remove(&key);
-        } else {
-            let unstored = Unstored { item, replaces };
-            self.tab.set(&key, &unstored.write());
-            self.unstored.insert(id, unstored);
-        }
+        let base = self.read_shared(item.id);
+        let replaces = digest_of(base.as_ref());
+        self.waiting.insert(item.id, Waiting { item, replaces, base, is_refused: false });
     }
 
     pub(super) fn remove(&mut self, id: Id) {
-        self.unstored.remove(&id);
+        self.waiting.remove(&id);
         self.tab.remove(&key_of(id));
         self.shared.remove(&key_of(id));
         self.deleted.insert(id);
-        if self.open_lecture() == Some(id) {
-            self.tab.remove(OPEN_LECTURE_KEY);
-            self.shared.remove(OPEN_LECTURE_KEY);
-        }
-
+        self.close_if_open(id);
         // There may be room now for what had none.
         self.migrate();
-        self.retry();
     }
 
-    /// Tries again to store what the shared storage has refused. Call it when another tab has
-    /// changed that storage.
-    pub fn retry(&mut self) {
-        for id in self.unstored_ids() {
-            if let Some(item) = self.get(id) {
-                self.put(item);
+    pub fn needs_flush(&self) -> bool {
+        !self.waiting.is_empty()
+    }
+
+    /// Writes this tab's changes to the shared storage. What that refuses stays in this tab, until
+    /// a later flush. Returns whether anything was written.
+    pub fn flush(&mut self) -> bool {
+        self.merge_waiting();
+        let mut has_written = false;
+        for (id, mut waiting) in std::mem::take(&mut self.waiting) {
+            if self.write_shared(&waiting.item) {
+                self.tab.remove(&key_of(id));
+                has_written = true;
+                continue;
+            }
+            if let Some(value) = self.sealed_if_private(&waiting.item, waiting.write()) {
+                self.tab.set(&key_of(id), &value);
+            }
+            waiting.is_refused = true;
+            self.waiting.insert(id, waiting);
+        }
+        has_written
+    }
+
+    /// Merges into each waiting version what other tabs have stored meanwhile.
+    pub(super) fn merge_waiting(&mut self) {
+        let ids: Vec<_> = self.waiting.keys().copied().collect();
+        for id in ids {
+            let stored = self.read_shared(id);
+            let replaces = digest_of(stored.as_ref());
+            let Some(Waiting { mut item, replaces: expected, base, is_refused }) =
+                self.waiting.remove(&id)
+            else {
+                continue;
+            };
+            if let Some(theirs) = stored.clone() {
+                if base.as_ref().is_some_and(|base| base.name == item.name) {
+                    item.name.clone_from(&theirs.name);
+                }
+                if replaces != expected {
+                    item = self.merged(base.as_ref().map(|base| &*base.body), item, theirs);
+                }
+            }
+            self.waiting.insert(id, Waiting { item, replaces, base: stored, is_refused });
+        }
+    }
+
+    /// Earlier versions make room for the item if need be.
+    fn write_shared(&self, item: &Item) -> bool {
+        let Some(value) = self.sealed_if_private(item, item.write()) else { return false };
+        while !self.shared.set(&key_of(item.id), &value) {
+            if !self.evict_oldest_version() {
+                return false;
             }
         }
+        true
     }
 
-    /// The items whose latest version ends with this tab.
-    pub fn unstored_ids(&self) -> Vec<Id> {
-        self.unstored.keys().copied().collect()
-    }
-
-    /// Whether the item's latest version outlives this tab.
+    /// False if the shared storage has refused the item's latest version, which then ends with this
+    /// tab.
     pub fn is_stored(&self, id: Id) -> bool {
-        !self.unstored.contains_key(&id)
+        !self.waiting.get(&id).is_some_and(|waiting| waiting.is_refused)
     }
 
-    /// Records that the user has saved a file with the item as it is now.
-    pub fn note_in_file(&mut self, id: Id) {
-        if let Some(item) = self.get(id) {
-            self.put(Item { is_in_file: true, ..item });
-        }
+    /// The kinds of work that closing the tab would lose. Progress does not count, because merely
+    /// reading makes some.
+    pub fn unstored_kinds(&self) -> BTreeSet<Kind> {
+        let ids = self.waiting.keys().filter(|id| !self.is_stored(**id) && **id != Id::PROGRESS);
+        ids.map(|id| id.kind).collect()
     }
 
-    /// Whether closing the tab would lose work that is in no file. Progress does not count, because
-    /// merely reading makes some.
+    /// A download does not change this, since the page cannot know whether it has succeeded.
     pub fn has_unstored_work(&self) -> bool {
-        let mut items = self.unstored.values().map(|unstored| &unstored.item);
-        items.any(|item| !item.is_in_file && item.id != Id::PROGRESS)
+        !self.unstored_kinds().is_empty()
     }
 
     /// Whether this tab has changed anything but the progress.
     pub fn has_edits(&self) -> bool {
-        self.edited.iter().any(|id| *id != Id::PROGRESS)
+        self.not_downloaded.iter().any(|id| *id != Id::PROGRESS)
     }
 
-    /// Whether this tab has changed a lecture or homework since it was last saved to a file.
+    /// Records that a download with the items that `has` selects has started.
+    pub fn note_download(&mut self, has: impl Fn(Id) -> bool) {
+        self.not_downloaded.retain(|id| !has(*id));
+    }
+
+    /// Whether this tab has changed a lecture or homework, and started no download of it since.
     pub fn has_edits_for_a_file(&self) -> bool {
-        let ids = self.edited.iter().filter(|id| matches!(id.kind, Kind::Lecture | Kind::Homework));
-        ids.filter_map(|id| self.get(*id)).any(|item| !item.is_in_file)
-    }
-
-    /// The item that an editor has open in this tab.
-    pub fn open_in(&self, editor: &str) -> Option<Id> {
-        Id::read(&self.tab.get(&format!("{OPEN_PREFIX}{editor}"))?)
-    }
-
-    pub fn set_open_in(&self, editor: &str, id: Option<Id>) {
-        let key = format!("{OPEN_PREFIX}{editor}");
-        match id {
-            Some(id) => _ = self.tab.set(&key, &id.to_string()),
-            None => self.tab.remove(&key),
-        }
-    }
-
-    /// The lecture that this tab works on: the one it has opened, or else the one that any tab has
-    /// opened last, or else the newest. It may have no text yet.
-    pub fn open_lecture(&self) -> Option<Id> {
-        let opened = self.tab.get(OPEN_LECTURE_KEY).or_else(|| self.shared.get(OPEN_LECTURE_KEY));
-        let newest = || self.all_of(Kind::Lecture).first().map(|lecture| lecture.id);
-        opened.and_then(|id| Id::read(&id)).or_else(newest)
-    }
-
-    pub fn set_open_lecture(&self, id: Id) {
-        self.tab.set(OPEN_LECTURE_KEY, &id.to_string());
-        self.shared.set(OPEN_LECTURE_KEY, &id.to_string());
+        let is_for_a_file = |id: &&Id| matches!(id.kind, Kind::Lecture | Kind::Homework);
+        self.not_downloaded.iter().filter(is_for_a_file).any(|id| self.get(*id).is_some())
     }
 }

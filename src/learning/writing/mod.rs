@@ -35,6 +35,8 @@ pub struct Writing {
     draft: Result<Draft, LineError>,
     /// The step whose form is open, if there is one with this index.
     pub selected: usize,
+    /// See `selection_id`.
+    selection_id: u32,
     /// This tab's own edits, and those that Undo has made. The latest is last.
     undo: Vec<Edit>,
     redo: Vec<Edit>,
@@ -98,6 +100,7 @@ impl Writing {
             draft,
             text,
             selected: 0,
+            selection_id: 0,
             undo: Vec::new(),
             redo: Vec::new(),
             field: None,
@@ -107,7 +110,8 @@ impl Writing {
 
     /// Turns to another lecture, which has a history of its own.
     pub fn switch_to(&mut self, text: String) {
-        *self = Writing { entries: std::mem::take(&mut self.entries), ..Writing::new(text) };
+        let entries = std::mem::take(&mut self.entries);
+        *self = Writing { entries, selection_id: self.selection_id + 1, ..Writing::new(text) };
     }
 
     /// Makes the built-in steps of an explainer known, whose lessons have been loaded. Returns
@@ -190,14 +194,26 @@ impl Writing {
         self.field = field;
     }
 
-    /// Shows the text as another tab has left it. Undo does not take that change back. Returns
-    /// whether the text is new.
+    /// Shows the text as another tab has left it. The selected slide stays selected, wherever it is
+    /// now. Undo does not take that change back. Returns whether the text is new.
     pub fn take_in(&mut self, text: String) -> bool {
-        let is_new = text != self.text;
-        if is_new {
-            self.show(text, self.selected);
+        if text == self.text {
+            return false;
         }
-        is_new
+        let selected = self.steps().get(self.selected);
+        let line = selected.and_then(|step| merge::slides::follow(&self.text, step.line, &text));
+        self.show(text, self.selected);
+        match line.and_then(|line| self.step_at_line(line)) {
+            Some(index) => self.selected = index,
+            None => self.selection_id += 1,
+        }
+        true
+    }
+
+    /// Changes whenever the selection passes to another slide without the author's doing, as when
+    /// another tab removes theirs.
+    pub fn selection_id(&self) -> u32 {
+        self.selection_id
     }
 
     fn edit_to(&self, text: &str) -> Edit {

@@ -1,26 +1,26 @@
 //! Keeps a page's sheet, design or interview in the store of the user's work, as a link. It looks
 //! only at the page's state, so it does not matter which control has changed that.
+//!
+//! An item ends where the user turns to an example, a challenge or a blank page. No edit ends it:
+//! what a paste replaces is an earlier version of the same item.
 
 use crate::state::PageState;
 use crate::work::{Id, Item, Kind, Store, linked_body};
+use explainer::form::{Control, Form};
 use explainer::words::capitalised;
 use explainer::{Parts, revision};
 use link::{Link, QUESTION_KEY};
-use std::collections::BTreeSet;
 
 /// The link parameters that name what a design or an interview has started from.
 const START_KEYS: [&str; 3] = ["challenge", "example", "problem"];
-/// The link parameters with an interview's step and clock, which change all the time.
-const PASSING_KEYS: [&str; 3] = ["step", "since", "spent"];
 
 /// Follows one page, and knows which item that page shows.
 pub struct OpenWork {
     kind: Kind,
     /// The item as this page has last seen it. `None` while the page shows none.
     item: Option<Item>,
-    /// The `input_of` the page's link, and its `wording`, when they were last looked at.
+    /// The `input_of` the page's link when it was last looked at.
     input: Link,
-    wording: String,
 }
 
 /// The part of a link that the user has made, without the moment and the view.
@@ -47,47 +47,48 @@ fn start_of(link: &Link) -> Option<&str> {
     start.map(|(_, name)| name.as_str())
 }
 
-/// Whether the text is cleared at once, or has lost most of its words. The user has then begun
-/// something else, as by pasting over a sheet, and that must not overwrite the stored item.
-fn is_replaced(before: &str, now: &str) -> bool {
-    fn words(text: &str) -> BTreeSet<&str> {
-        text.split(|letter: char| !letter.is_alphabetic()).filter(|word| !word.is_empty()).collect()
+/// An interview begins anew with each variant of its problem.
+fn variant_of(link: &Link) -> Option<&(String, String)> {
+    link.parts.iter().find(|(key, _)| key == "variant")
+}
+
+/// What the user's work on this page is. `None` if the page's topic has no text to edit.
+pub fn kind_of_work(state: &PageState) -> Option<Kind> {
+    match state.topic.meta().slug {
+        "design" => Some(Kind::Design),
+        "interview" => Some(Kind::Interview),
+        _ => state.has_text().then_some(Kind::Sheet),
     }
-    let is_cleared = now.is_empty() && before.chars().count() > 1;
-    let words_before = words(before);
-    let lost = words_before.difference(&words(now)).count();
-    // Each keystroke replaces one word, which may be the only one.
-    is_cleared || (lost > 1 && lost > words_before.len() / 2)
+}
+
+/// The fragment of an empty sheet or design. `text_key` is the link parameter of the topic's text.
+pub fn blank(slug: &str, text_key: &str) -> String {
+    let text = if slug == "design" { design::workbench::NOTHING } else { "" };
+    let parts = vec![(text_key.into(), text.into())];
+    link::write(&Link { slug: slug.into(), parts, ..Link::default() })
+}
+
+/// Whether the page shows a design that passes its challenge.
+pub fn passes_challenge(state: &PageState) -> bool {
+    kind_of_work(state) == Some(Kind::Design)
+        && form_of(state).is_some_and(|it| design::passes(&it))
+}
+
+fn form_of(state: &PageState) -> Option<Form> {
+    state.extras()?.form()
 }
 
 impl OpenWork {
     /// `None` if the page's topic has no text to edit.
     pub fn new(state: &PageState, store: &Store) -> Option<OpenWork> {
-        let kind = match state.topic.meta().slug {
-            "design" => Kind::Design,
-            "interview" => Kind::Interview,
-            _ if state.has_text() => Kind::Sheet,
-            _ => return None,
-        };
-        let mut work =
-            OpenWork { kind, item: None, input: Link::default(), wording: String::new() };
-        work.look_at(state);
+        let kind = kind_of_work(state)?;
+        let mut work = OpenWork { kind, item: None, input: input_of(&complete_link(state)) };
         work.item = work.stored_with_same_input(store);
         Some(work)
     }
 
     pub fn id(&self) -> Option<Id> {
         self.item.as_ref().map(|item| item.id)
-    }
-
-    fn look_at(&mut self, state: &PageState) {
-        self.input = input_of(&complete_link(state));
-        self.wording = if self.kind == Kind::Interview {
-            let parts = self.input.parts.iter().filter(|(key, _)| !PASSING_KEYS.contains(&&**key));
-            parts.map(|(_, value)| format!("{value}\n")).collect()
-        } else {
-            state.run().annotated_text().text
-        };
     }
 
     /// An item and its copy have the same input, so the one that this tab has opened comes first.
@@ -113,9 +114,7 @@ impl OpenWork {
 
     /// Saves the page's run, if the user has changed it.
     pub fn save(&mut self, state: &PageState, store: &mut Store) {
-        let input_before = std::mem::take(&mut self.input);
-        let wording_before = std::mem::take(&mut self.wording);
-        self.look_at(state);
+        let input_before = std::mem::replace(&mut self.input, input_of(&complete_link(state)));
         if self.input == input_before {
             return;
         }
@@ -124,17 +123,37 @@ impl OpenWork {
             return;
         }
 
-        let has_other_start = start_of(&self.input) != start_of(&input_before);
-        if self.item.is_none() || has_other_start || is_replaced(&wording_before, &self.wording) {
+        let has_other_start = start_of(&self.input) != start_of(&input_before)
+            || variant_of(&self.input) != variant_of(&input_before);
+        if self.item.is_none() || has_other_start {
             // Undo may have led back to a stored item.
             self.item = self.stored_with_same_input(store);
-            if self.item.is_some() || self.wording.trim().is_empty() {
+            if self.item.is_some() || self.is_blank(state) {
                 return;
             }
         }
+        self.write(&self.body(state), store);
+    }
+
+    /// Adds to the item's title that its design passes the challenge. That is known only some time
+    /// after the edit.
+    pub fn note_passed(&mut self, state: &PageState, store: &mut Store) {
+        if let Some(fragment) = self.item.as_ref().and_then(Item::fragment) {
+            self.write(&linked_body(&format!("{}: passed", self.title(state)), fragment), store);
+        }
+    }
+
+    fn is_blank(&self, state: &PageState) -> bool {
+        match self.kind {
+            Kind::Interview => start_of(&self.input).is_none(),
+            _ => state.run().annotated_text().text.trim().is_empty(),
+        }
+    }
+
+    fn write(&mut self, body: &str, store: &mut Store) {
         let id = self.id().unwrap_or_else(|| store.unused_id(self.kind));
         let base = self.item.take().map(|item| item.body).unwrap_or_default();
-        store.save(id, &base, &self.body(state));
+        store.save(id, &base, body);
         store.set_open_in(&self.input.slug, Some(id));
         self.item = store.get(id);
     }
@@ -176,12 +195,19 @@ impl OpenWork {
         let moment = after_actions.min(state.runs.end()).max(state.runs.now());
         let at = if self.kind == Kind::Sheet { Some(moment) } else { None };
         let link = Link { at, follow: None, back: None, ..complete_link(state) };
-        let title = match start_of(&link) {
-            Some(start) => capitalised(&start.replace('-', " ")),
-            None if self.kind == Kind::Sheet => self.wording.clone(),
-            None => String::new(),
-        };
-        linked_body(&title, &link::write(&link))
+        linked_body(&self.title(state), &link::write(&link))
+    }
+
+    /// Empty for a design that answers no challenge.
+    fn title(&self, state: &PageState) -> String {
+        match self.kind {
+            Kind::Sheet => state.run().annotated_text().text,
+            Kind::Design => match form_of(state).unwrap_or_default().controls.first() {
+                Some(Control::Title(challenge)) => challenge.clone(),
+                _ => String::new(),
+            },
+            _ => capitalised(&start_of(&self.input).unwrap_or_default().replace('-', " ")),
+        }
     }
 
     /// Whether another tab has changed the page's item.
@@ -205,7 +231,7 @@ impl OpenWork {
             state.finish_work();
         }
         state.history = Default::default();
-        self.look_at(state);
+        self.input = input_of(&complete_link(state));
     }
 }
 

@@ -19,7 +19,7 @@ use crate::markup::handle;
 use crate::web::dom::owned::listen;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
-use crate::web::dom::{bind, browser, focus, frame, site, written};
+use crate::web::dom::{bind, browser, focus, frame, site, unsent, written};
 use crate::web::loading::{Lazy, topics};
 use crate::web::screens::article::ArticleScreen;
 use crate::web::screens::exam::ExamScreen;
@@ -326,6 +326,7 @@ impl Router {
 #[component]
 fn App() -> impl IntoView {
     let bad_options = frame::begin();
+    unsent::restore_after_reload();
     let (link, mut bad) = link_in_address();
     bad.extend(bad_options);
 

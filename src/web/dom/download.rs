@@ -16,8 +16,13 @@ pub fn save(title: &str, extension: &str, kind: &str, bytes: &[u8]) -> String {
 
     let blob = browser::blob(&js_sys::Uint8Array::from(bytes), kind);
     if blob.is_some_and(|blob| browser::save_file(&name, &blob)) {
-        format!("Saved as {name} ({}).", words::bytes(bytes.len() as u64))
+        started(&format!("{name} ({})", words::bytes(bytes.len() as u64)))
     } else {
         "The browser did not allow the download. Open this page in a tab of its own.".into()
     }
+}
+
+/// All that a page knows of a download. The user may still refuse it, and the disk may be full.
+pub fn started(name: &str) -> String {
+    format!("The download of {name} has started.")
 }

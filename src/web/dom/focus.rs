@@ -7,9 +7,12 @@
 //! 3. a placeholder with `tabindex="-1" data-lands`, until such a heading has loaded inside it;
 //! 4. the control that is now at the same index, except among the controls of a run;
 //! 5. the ancestor itself.
+//!
+//! A text field may have an identity in `data-field`. Typing then goes on in the field with the
+//! same identity, at the same place, and never in any other control.
 
-use super::browser;
 use super::owned::listen;
+use super::{browser, caret};
 use leptos::ev;
 use leptos::prelude::document;
 use leptos::task::spawn_local;
@@ -31,6 +34,7 @@ extern "C" {
 
 /// Marks an element that holds the focus only until a heading has loaded inside it.
 const AWAITS_HEADING: &str = "data-awaits";
+const FIELD_IDENTITY: &str = "data-field";
 /// The selector for controls.
 const FOCUSABLE: &str = "a, button, input, select, textarea";
 /// The selector for the parts of a page whose controls change a run. If the focus moved from one of
@@ -151,6 +155,10 @@ fn heading(node: &Element) -> Option<HtmlElement> {
 
 /// Tries the five candidates that the top of this file lists.
 fn restore_focus(ancestor: &Element, lost: &Element, lost_index: usize) {
+    if lost.has_attribute(FIELD_IDENTITY) {
+        return restore_typing(ancestor, lost);
+    }
+
     let mut controls = controls_within(ancestor);
     let twin = controls.iter().position(|control| is_twin(control, lost));
     if twin.is_some_and(|index| try_focus(Some(controls.swap_remove(index)))) {
@@ -177,6 +185,21 @@ fn restore_focus(ancestor: &Element, lost: &Element, lost_index: usize) {
     }
 
     focus_nearest_visible(ancestor);
+}
+
+fn restore_typing(ancestor: &Element, lost: &Element) {
+    let identity = lost.get_attribute(FIELD_IDENTITY);
+    let mut controls = controls_within(ancestor).into_iter();
+    let Some(field) = controls.find(|control| control.get_attribute(FIELD_IDENTITY) == identity)
+    else {
+        return focus_nearest_visible(ancestor);
+    };
+    // A fold that has been built anew is closed.
+    if let Ok(Some(fold)) = field.closest("details") {
+        let _ = fold.set_attribute("open", "");
+    }
+    let _ = field.focus();
+    caret::continue_in(&field, lost);
 }
 
 /// Gives the focus to `start`, or else to the nearest visible element around it.

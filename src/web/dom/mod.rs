@@ -3,11 +3,13 @@
 
 pub mod bind;
 pub mod browser;
+pub mod caret;
 pub mod download;
 pub mod focus;
 pub mod frame;
 pub mod host;
 pub mod hosting;
+pub mod lock;
 pub mod markup;
 pub mod notice;
 pub mod observers;
@@ -18,5 +20,6 @@ pub mod signal;
 pub mod site;
 pub mod storage;
 pub mod time_slice;
+pub mod unsent;
 pub mod visit;
 pub mod written;

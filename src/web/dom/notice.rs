@@ -11,19 +11,28 @@ thread_local! {
 
 /// Shows a message above whatever screen is open, in place of an earlier one.
 pub fn announce(text: &str) {
-    show(text, "announced");
+    show(text, "announced", None);
 }
 
 /// Like `announce`, for a message that reports no problem.
 pub fn confirm(text: &str) {
-    show(text, "announced done");
+    show(text, "announced done", None);
 }
 
-fn show(text: &str, class: &'static str) {
+/// Like `confirm`, for a message that is soon out of date, and so leaves by itself.
+pub fn mention(text: &str) {
+    const SHOWN_MS: u32 = 12_000;
+    show(text, "announced done", Some(SHOWN_MS));
+}
+
+fn show(text: &str, class: &'static str, shown_ms: Option<u32>) {
     let text = text.to_string();
     // Dismissing drops the click handler, so it must wait until that handler has returned.
     let dismiss_soon = |_| browser::after_ms(0, dismiss);
     mount(move || {
+        if let Some(ms) = shown_ms {
+            owned::Timer::new().start(ms, dismiss);
+        }
         view! {
             <div class=class role="alert">
                 <div class="note">

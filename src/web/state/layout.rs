@@ -62,13 +62,14 @@ impl Layout {
     }
 }
 
-/// A topic with a form opens on the form. A calculator opens on its text, unless the text is
-/// collapsed or a prepared question is open. Everything else opens on its settings.
+/// A topic with a form opens on the form. A calculator opens on its text, unless that is a
+/// collapsed example or a prepared question is open. Everything else opens on its settings.
 fn first_tab(opened: &OpenedLink) -> Tab {
     let run = opened.runs.first();
+    let is_collapsed = run.is_text_collapsed() && !run.has_own_data();
     if run.extras().is_some_and(|run| !run.form_label().is_empty()) {
         Tab::Workbench
-    } else if run.text_label().is_empty() || run.is_text_collapsed() || opened.asked.is_some() {
+    } else if run.text_label().is_empty() || is_collapsed || opened.asked.is_some() {
         Tab::Settings
     } else {
         Tab::Text

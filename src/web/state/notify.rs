@@ -79,7 +79,7 @@ fn set_timers(page: PageContext, state: &PageState, changes: &Changes, timers: &
         timers.sampling = Some(command_after(page, 0, PageState::refine));
     }
     if changes.has(Changed::Link) {
-        timers.address = Some(Timeout::new(ADDRESS_MS, move || page.with_untracked(write_address)));
+        timers.address = Some(Timeout::new(ADDRESS_MS, move || write_pending_address(page)));
     }
 }
 
@@ -87,10 +87,13 @@ pub(super) fn command_after(page: PageContext, ms: u32, command: fn(&mut PageSta
     Timeout::new(ms, move || page.update(command))
 }
 
-fn write_address(state: &PageState) {
-    if state.writes_address() {
-        write_entry(&state.history_entry());
-    }
+/// Writes the URL at once, if that is due.
+pub(super) fn write_pending_address(page: PageContext) {
+    page.borrow_mut(|state, devices| {
+        if devices.timers.address.take().is_some() && state.writes_address() {
+            write_entry(&state.history_entry());
+        }
+    });
 }
 
 fn write_entry(entry: &HistoryEntry) {

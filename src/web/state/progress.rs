@@ -1,7 +1,7 @@
 //! Records the reader's progress in the store of their work.
 
 use crate::learning::LessonRef;
-use crate::learning::progress::{Minutes, Progress, Visit};
+use crate::learning::progress::{GUESS_PREFIX, Minutes, Progress, Visit};
 use crate::state::steps::playing;
 use crate::web::dom::frame;
 use crate::web::dom::owned::effect;
@@ -98,6 +98,12 @@ fn note_answer(page: PageContext) {
     if let Some(is_right) = is_right(page, ask) {
         change_progress(|progress| visit(progress, place).answered(&ask.asked(), is_right, now()));
     }
+}
+
+/// Notes the reader's answer to the guess under a figure of an article.
+pub fn note_guess(place: Place, question: &str, is_right: bool) {
+    let question = format!("{GUESS_PREFIX}{}", teaching::prose::plain(question, &[]));
+    change_progress(|progress| visit(progress, place).answered(&question, is_right, now()));
 }
 
 /// The record of this lesson, which is created if need be, and moved to this step.

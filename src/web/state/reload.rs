@@ -1,9 +1,12 @@
-//! Preserves the reader's run and open dialog when the page reloads itself to get a new version of
-//! the site.
+//! Preserves the reader's run over a reload, and also the open dialog when the page reloads itself
+//! to get a new version of the site.
 
-use super::{Dialog, PageContext};
-use crate::web::dom::browser;
+use super::{Dialog, Host, PageContext, notify};
 use crate::web::dom::hosting::{self, Reload};
+use crate::web::dom::owned::listen;
+use crate::web::dom::{browser, unsent};
+use leptos::ev;
+use leptos::prelude::window;
 use link::Link;
 
 const DIALOGS: [Dialog; 6] = [
@@ -20,9 +23,15 @@ pub fn take_dialog() -> Option<Dialog> {
     hosting::take_note().and_then(|note| DIALOGS.into_iter().find(|dialog| *dialog as u8 == note))
 }
 
-/// Just before such a reload, writes the page's state into the URL and records the open dialog.
-/// Cancels the reload if the run has data that does not fit into a URL.
+/// Just before a reload, writes the page's state into the URL. The page's own reload also records
+/// the open dialog, and is cancelled if the run has data that does not fit into a URL.
 pub(super) fn prepare_for_reload(page: PageContext) {
+    if page.host == Host::Window {
+        listen(&window(), ev::pagehide, move |_| {
+            notify::write_pending_address(page);
+            unsent::keep_address();
+        });
+    }
     hosting::before_reload(move || {
         if page.run().with_untracked(|run| run.data_missing_from_link().is_some()) == Some(true) {
             return Reload::WouldLoseData;

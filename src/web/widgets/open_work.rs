@@ -3,10 +3,13 @@
 
 use super::work::{date_of, open};
 use crate::state::OpenWork;
-use crate::web::dom::owned::effect;
-use crate::web::state::work::{change_work, with_work, with_work_untracked};
+use crate::state::explore::open_work::{blank, kind_of_work, passes_challenge};
+use crate::web::dom::owned::{effect, listen};
+use crate::web::state::arrival::open_anew;
+use crate::web::state::work::{change_work, flush_now, with_work, with_work_untracked};
 use crate::web::state::{PageContext, use_page};
-use crate::work::Item;
+use crate::work::{Item, Kind};
+use leptos::ev;
 use leptos::prelude::*;
 
 type Handle = StoredValue<OpenWork, LocalStorage>;
@@ -25,7 +28,24 @@ pub fn SavedWork() -> impl IntoView {
     let work = StoredValue::new_local(work);
 
     effect(move || {
-        page.with_input(|state| change_work(|store| work.write_value().save(state, store)))
+        page.with_input(|_| ());
+        save(page, work);
+    });
+    // The page's input follows a keystroke only after a moment.
+    listen(&window(), ev::pagehide, move |_| {
+        save(page, work);
+        flush_now();
+    });
+    let passes = page.memo(passes_challenge);
+    effect(move || {
+        if passes.get() {
+            page.with_input(|state| {
+                change_work(|store| {
+                    work.write_value().save(state, store);
+                    work.write_value().note_passed(state, store);
+                })
+            });
+        }
     });
     effect(move || {
         if with_work(|store| work.read_value().is_outdated(store)) {
@@ -36,8 +56,33 @@ pub fn SavedWork() -> impl IntoView {
     latest.map(|item| view! { <Offer item /> })
 }
 
+fn save(page: PageContext, work: Handle) {
+    page.with_untracked(|state| change_work(|store| work.write_value().save(state, store)));
+}
+
 fn catch_up(page: PageContext, work: Handle) {
+    // A keystroke may not have been saved yet.
+    save(page, work);
     page.update(|state| with_work_untracked(|store| work.write_value().catch_up(state, store)));
+}
+
+/// Opens an empty sheet or design. The one on the page stays in the store.
+#[component]
+pub fn NewWorkButton() -> impl IntoView {
+    let page = use_page();
+    let kind = page.with_untracked(kind_of_work).filter(|kind| *kind != Kind::Interview)?;
+    let fragment =
+        page.with_untracked(|state| blank(state.topic.meta().slug, state.run().text_link_key()));
+    Some(view! {
+        <button
+            type="button"
+            class="new-work"
+            hidden=move || page.is_comparing()
+            on:click=move |_| open_anew(&fragment, None)
+        >
+            {format!("New {}", kind.noun())}
+        </button>
+    })
 }
 
 #[component]

@@ -2,14 +2,13 @@
 //! document. Each edit becomes an action. The simulation may change the text too, as when another
 //! replica's edit arrives, and the field then follows without losing the reader's selection.
 
-use crate::web::dom::focus::has_focus;
+use crate::web::dom::caret;
 use crate::web::dom::owned::effect;
 use crate::web::dom::remount::Remount;
 use crate::web::state::{PageContext, use_page};
 use explainer::{Edit, TextField};
 use leptos::html;
 use leptos::prelude::*;
-use web_sys::HtmlInputElement;
 
 #[component]
 pub fn TextFields() -> impl IntoView {
@@ -18,7 +17,7 @@ pub fn TextFields() -> impl IntoView {
     });
     let input = |(index, label)| view! { <TextInput index label /> };
     view! {
-        <div class="typing">
+        <div class="typing" data-no-draft="">
             <Remount on=labels let:labels>
                 {labels.into_iter().enumerate().map(input).collect_view()}
             </Remount>
@@ -60,14 +59,6 @@ fn TextInput(index: usize, label: String) -> impl IntoView {
     }
 }
 
-/// Where the selection starts and ends, in characters. The browser counts units of UTF-16.
-fn selection(input: &HtmlInputElement, text: &str) -> [usize; 2] {
-    [input.selection_start(), input.selection_end()].map(|units| {
-        let units = units.ok().flatten().unwrap_or(0);
-        char::decode_utf16(text.encode_utf16().take(units as usize)).count()
-    })
-}
-
 #[derive(Clone, Copy)]
 struct Field {
     page: PageContext,
@@ -93,20 +84,8 @@ impl Field {
         }
         let Some(TextField { text, .. }) = self.in_world() else { return };
 
-        let typed = input.value();
-        if typed != text {
-            let arrived = Edit::between(&typed, &text, 0);
-            // Where a position in the old text is in the new one, in UTF-16 units.
-            let moved = |position| {
-                let before = text.chars().take(arrived.moves(position));
-                before.map(char::len_utf16).sum::<usize>() as u32
-            };
-            let [start, end] = selection(&input, &typed).map(moved);
-            input.set_value(&text);
-            // Safari gives the focus to a field whose selection is set.
-            if has_focus(&input) {
-                let _ = input.set_selection_range(start, end);
-            }
+        if input.value() != text {
+            caret::set_text(&input, &text);
         }
         self.shown.set_value(text);
     }
@@ -118,7 +97,7 @@ impl Field {
         let typed = input.value();
         let shown = self.shown.get_value();
         self.shown.set_value(typed.clone());
-        let [_, caret] = selection(&input, &typed);
+        let [_, caret] = caret::selection(&input);
         let edit = Edit::between(&shown, &typed, caret);
         if !edit.is_empty()
             && let Some(field) = self.in_world()

@@ -1,11 +1,11 @@
-//! What several screens do with the user's work: open an item, delete it with Undo, and save all of
+//! What several screens do with the user's work: open an item, delete it with Undo, and save
 //! it as a file.
 
 use crate::exam::hand_in::HandIn;
 use crate::learning::{course, writing};
 use crate::web::dom::{browser, notice};
 use crate::web::state::arrival::{self, Arrival, open_anew};
-use crate::web::state::work::{change_work, save_backup, with_work_untracked};
+use crate::web::state::work::{change_work, save_backup, with_work, with_work_untracked};
 use crate::work::{Id, Item, Kind, Store, figure};
 use leptos::ev;
 use leptos::prelude::*;
@@ -25,9 +25,11 @@ pub fn open(id: Id) {
             open_anew(&format!("#/{}", writing::SLUG), None);
         }
         Kind::Sheet | Kind::Design | Kind::Interview => {
-            let topic = link::parse(fragment).0.slug;
-            with_work_untracked(|store| store.set_open_in(&topic, Some(id)));
-            arrival::open_long(&topic, fragment);
+            // The question from which the user has started would open on its chart, not on their text.
+            let (mut link, _) = link::parse(fragment);
+            link.parts.retain(|(key, _)| key != link::QUESTION_KEY);
+            with_work_untracked(|store| store.set_open_in(&link.slug, Some(id)));
+            arrival::open_long(&link.slug, &link::write(&link));
         }
         Kind::Figure => {
             with_work_untracked(|store| store.set_open_in(figure::REQUESTED, Some(id)));
@@ -68,7 +70,7 @@ pub fn delete(id: Id) {
 /// Says what a command has done. The notice takes the focus, because the pressed button may be
 /// gone.
 pub fn offer_undo(message: String) {
-    let can_undo = with_work_untracked(Store::can_undo);
+    let cannot_undo = || !with_work(Store::can_undo);
     // Replacing the notice drops its click handlers, so that waits until they have returned.
     let undo = || browser::after_ms(0, || offer_undo(change_work(Store::undo).unwrap_or_default()));
     let dismiss = || {
@@ -80,7 +82,7 @@ pub fn offer_undo(message: String) {
             <div class="announced done undoable" role="status">
                 <div class="note">
                     <p>{message}</p>
-                    <button type="button" hidden=!can_undo on:click=once_per_double_click(undo)>
+                    <button type="button" hidden=cannot_undo on:click=once_per_double_click(undo)>
                         "Undo"
                     </button>
                     <button type="button" on:click=once_per_double_click(dismiss)>"Dismiss"</button>
@@ -104,7 +106,7 @@ pub fn SaveProgress() -> impl IntoView {
     view! {
         <div class="save-progress">
             <BackupButton />
-            "Safari can erase your progress after seven days without a visit."
+            "Safari can erase your progress after seven days in which you have not used this site."
         </div>
     }
 }

@@ -33,6 +33,20 @@ pub fn merge(base: &str, mine: &str, theirs: &str) -> Option<String> {
     Some(sections.join("\n\n") + "\n")
 }
 
+/// The line at which a slide begins in the version `after`, given one of its lines in `before`.
+/// Lines count from 1. `None` if the slide has been removed.
+pub fn follow(before: &str, line: usize, after: &str) -> Option<usize> {
+    let index = first_lines(before).iter().rposition(|first| *first <= line)?;
+    let slides = identify(&split(before).1, &split(after).1, Identity::AddedByThem);
+    first_lines(after).get(position(&slides, Identity::InBase(index))?).copied()
+}
+
+/// The number of the first line of each slide that `split` finds.
+fn first_lines(markdown: &str) -> Vec<usize> {
+    let lines = markdown.split('\n').zip(1..).skip(1);
+    lines.filter(|(line, _)| line.starts_with("##")).map(|(_, number)| number).collect()
+}
+
 /// The text before the first slide, and the text of each slide.
 fn split(markdown: &str) -> (&str, Vec<&str>) {
     let mut sections = Vec::new();

@@ -127,6 +127,7 @@ fn in_a_full_storage_the_old_keys_stay_until_their_copies_are_stored() {
 
     let mut store = browser.new_tab();
     store.delete(store.all()[1].id);
+    store.flush();
     assert_eq!((titles(&browser.new_tab()), old_keys(&browser)), (vec!["Week 2".into()], vec![]));
 }
 

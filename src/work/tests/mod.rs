@@ -1,11 +1,14 @@
 //! No work gets lost: across tabs, reloads, files, earlier releases and a full storage.
 
+mod homework;
 mod migrations;
 mod pages;
 mod two_tabs;
+mod versions;
 
+use super::homework::item_of;
 use super::lecture::OpenLecture;
-use super::*;
+use super::{Id, Item, Kind, Readers, Storage, Store, backup, figure};
 use crate::exam::hand_in::HandIn;
 use crate::learning::writing::Writing;
 use practice::Answer;
@@ -44,7 +47,13 @@ impl Memory {
 
     /// The store of a tab that has this storage of its own.
     fn tab(&self, own: &Memory) -> Store {
-        Store::open(Box::new(self.clone()), Box::new(own.clone()), tick)
+        self.tab_for(Readers::OurSite, own)
+    }
+
+    fn tab_for(&self, readers: Readers, own: &Memory) -> Store {
+        let mut store = Store::open(Box::new(self.clone()), Box::new(own.clone()), readers, tick);
+        store.flush();
+        store
     }
 }
 
@@ -81,9 +90,15 @@ fn week(number: u64) -> String {
     format!("# Week {number}\n\n- Format: 2\n\n## Week {number}\n\n- Run: none\n")
 }
 
+/// An edit, and the flush that the page makes after it.
+fn save(store: &mut Store, id: Id, base: &str, body: &str) {
+    store.save(id, base, body);
+    store.flush();
+}
+
 fn save_week(store: &mut Store, number: u64) -> Id {
     let id = store.unused_id(Kind::Lecture);
-    store.save(id, "", &week(number));
+    save(store, id, "", &week(number));
     id
 }
 
@@ -92,7 +107,9 @@ fn titles(store: &Store) -> Vec<String> {
 }
 
 fn open_file(store: &mut Store, file: &str) -> String {
-    store.add_file(backup::read(file).unwrap().unwrap())
+    let additions = store.add_file(backup::read(file).unwrap().unwrap());
+    store.flush();
+    additions.message(store)
 }
 
 fn with_answers(answers: [Option<f64>; 2]) -> HandIn {
@@ -107,14 +124,14 @@ fn with_answers(answers: [Option<f64>; 2]) -> HandIn {
 fn answers_from_two_tabs_are_merged_and_two_answers_to_one_question_are_both_kept() {
     let browser = Memory::default();
     let (mut one, mut other) = (browser.new_tab(), browser.new_tab());
-    let blank = homework::item_of(&with_answers([None, None]));
+    let blank = item_of(&with_answers([None, None]));
     one.add(blank.clone());
-    one.save(blank.id, &blank.body, &with_answers([Some(1.0), None]).write());
-    other.save(blank.id, &blank.body, &with_answers([None, Some(5.0)]).write());
+    save(&mut one, blank.id, &blank.body, &with_answers([Some(1.0), None]).write());
+    save(&mut other, blank.id, &blank.body, &with_answers([None, Some(5.0)]).write());
     let bodies = |store: &Store| store.all().into_iter().map(|item| item.body).collect::<Vec<_>>();
     assert_eq!(bodies(&one), [with_answers([Some(1.0), Some(5.0)]).write()]);
 
-    other.save(blank.id, &blank.body, &with_answers([Some(2.0), None]).write());
+    save(&mut other, blank.id, &blank.body, &with_answers([Some(2.0), None]).write());
     let both = [2.0, 1.0].map(|first| with_answers([Some(first), Some(5.0)]).write());
     assert_eq!(bodies(&one), both);
 }
@@ -126,9 +143,11 @@ fn undo_takes_back_this_tabs_title_and_keeps_the_other_tabs_notes() {
     let mut here = OpenLecture::load(&one);
     here.edit(&mut one, Writing::add_text_slide).unwrap();
     here.edit(&mut one, |writing| writing.rename_step("Mine".into()));
+    one.flush();
     OpenLecture::load(&other).edit(&mut other, |writing| {
         writing.edit_step(Some("notes"), |step| step.metadata.notes = "Theirs".into())
     });
+    other.flush();
     here.catch_up(&one);
 
     let slides = |store: &Store| {
@@ -137,8 +156,10 @@ fn undo_takes_back_this_tabs_title_and_keeps_the_other_tabs_notes() {
         slides.map(|step| format!("{}: {}", step.title, step.metadata.notes)).collect::<Vec<_>>()
     };
     here.edit(&mut one, Writing::undo);
+    one.flush();
     assert_eq!(slides(&other), ["A new slide: Theirs"]);
     here.edit(&mut one, Writing::redo);
+    one.flush();
     assert_eq!(slides(&other), ["Mine: Theirs"]);
 }
 
@@ -162,7 +183,8 @@ fn undo_keeps_a_copy_that_another_tab_has_edited() {
     let original = save_week(&mut store, 1);
     store.copy(original);
     let copy = store.all().remove(0);
-    browser.new_tab().save(copy.id, &copy.body, &week(2));
+    store.flush();
+    save(&mut browser.new_tab(), copy.id, &copy.body, &week(2));
     assert!(store.undo().unwrap().contains("stays"));
     assert_eq!(titles(&store), ["Week 2", "Week 1"]);
 }
@@ -179,8 +201,79 @@ fn a_full_storage_loses_nothing_and_a_deletion_makes_room() {
     let mut reloaded = browser.tab(&tab);
     assert!(reloaded.has_unstored_work() && reloaded.backup().contains("# Week 2"));
     reloaded.delete(first);
+    reloaded.flush();
     assert!(!reloaded.has_unstored_work());
     assert_eq!(titles(&browser.new_tab()), ["Week 2"]);
+}
+
+#[test]
+fn a_download_does_not_count_as_storing() {
+    let browser = Memory::default();
+    let mut store = browser.new_tab();
+    browser.fill_up();
+    save_week(&mut store, 1);
+    store.note_download(backup::has);
+    store.flush();
+    assert!(store.has_unstored_work());
+}
+
+#[test]
+fn a_restore_says_what_did_not_fit() {
+    let mut elsewhere = Memory::default().new_tab();
+    for number in 1..=5 {
+        save_week(&mut elsewhere, number);
+    }
+    let browser = Memory::default();
+    let mut store = browser.new_tab();
+    let one_lecture = elsewhere.backup().len() / 5;
+    browser.most_bytes.set(Some(3 * one_lecture));
+    let message = open_file(&mut store, &elsewhere.backup());
+    assert_eq!(browser.new_tab().all().len(), 2);
+    let says = "Added 2 lectures. The browser’s storage has no room for 3 lectures,";
+    assert!(message.starts_with(says) && store.has_unstored_work(), "{message}");
+}
+
+#[test]
+fn edits_that_wait_for_the_lock_at_the_same_time_are_merged() {
+    let browser = Memory::default();
+    let mut tabs = [browser.new_tab(), browser.new_tab()];
+    let id = save_week(&mut tabs[0], 1);
+    tabs[0].save(id, &week(1), &week(1).replace("## Week 1", "## Mine"));
+    tabs[1].save(id, &week(1), &(week(1) + "\nTheirs.\n"));
+    for tab in &mut tabs {
+        tab.flush();
+    }
+    let bodies: Vec<_> = tabs[0].all().into_iter().map(|item| item.body).collect();
+    assert_eq!(bodies, [week(1).replace("## Week 1", "## Mine") + "\nTheirs.\n"]);
+}
+
+#[test]
+fn the_selected_slide_stays_selected_when_another_tab_moves_or_changes_it() {
+    let lecture = |titles: &str| {
+        let slides = titles.split(' ').map(|title| format!("\n## {title}\n\n- Run: none\n"));
+        format!("# Week\n\n- Format: 2\n{}", slides.collect::<String>())
+    };
+    let mut writing = Writing::new(lecture("A B C"));
+    writing.selected = 1;
+    let id = writing.selection_id();
+    for (theirs, index) in
+        [("B A C", 0), ("New A C B", 3), ("New A C Renamed", 3), ("C Renamed", 1)]
+    {
+        writing.take_in(lecture(theirs));
+        assert_eq!((writing.selected, writing.selection_id()), (index, id), "{theirs}");
+    }
+    writing.take_in(lecture("C"));
+    assert_ne!(writing.selection_id(), id);
+}
+
+#[test]
+fn an_empty_or_headless_backup_is_refused_by_its_name() {
+    use crate::learning::files::{is_for_learning, recognise};
+    for text in ["", "Moving", &BACKUP[40..]] {
+        let name = "moving-parts-work (1).txt";
+        assert!(is_for_learning(name, text));
+        assert!(recognise(vec![(name.into(), text.into())]).unwrap_err().contains("save it again"));
+    }
 }
 
 #[test]
@@ -189,7 +282,7 @@ fn a_lecture_needs_a_file_again_after_each_change() {
     let mut store = browser.new_tab();
     let id = save_week(&mut store, 1);
     assert!(store.has_edits_for_a_file() && !browser.new_tab().has_edits_for_a_file());
-    store.note_in_file(id);
+    store.note_download(backup::has);
     assert!(!store.has_edits_for_a_file());
     store.save(id, &week(1), &week(2));
     assert!(store.has_edits_for_a_file());
@@ -212,7 +305,10 @@ fn a_backup_restores_every_kind_with_any_line_ends_and_says_what_it_added() {
                       and your progress.";
     let mut store = Memory::default().new_tab();
     assert_eq!(open_file(&mut store, BACKUP), format!("Added {everything}"));
-    assert_eq!(store.backup(), BACKUP);
+    // A new backup has no homework.
+    let (before, rest) = BACKUP.split_once("Moving Parts item homework").unwrap();
+    let after = &rest[rest.find("Moving Parts item progress").unwrap()..];
+    assert_eq!(store.backup(), format!("{before}{after}").replace("in-file=1", "in-file=0"));
     let again = open_file(&mut store, &BACKUP.replace('\n', "\r\n"));
     assert_eq!(again, format!("This browser already had {everything}"));
 }
@@ -242,6 +338,7 @@ fn a_lecture_may_quote_the_lines_of_the_backup() {
 fn a_damaged_or_newer_backup_is_refused() {
     for (file, says) in [
         (BACKUP[..BACKUP.len() - 40].to_string(), "cut off"),
+        (BACKUP[..20].to_string(), "cut off"),
         (BACKUP.replacen("format 1", "format 2", 1), "newer version"),
         (BACKUP.replacen("saved=", "saved=noon", 1), "line 2 is damaged"),
         (BACKUP.replace("Answer 1: 2", "Answer 1: 3"), "is damaged"),

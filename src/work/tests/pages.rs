@@ -3,6 +3,7 @@
 use super::*;
 use crate::state::editor;
 use crate::state::explore::asking;
+use crate::state::explore::open_work::{blank, passes_challenge};
 use crate::state::tests::open;
 use crate::state::{OpenWork, PageState};
 use explainer::form::Command;
@@ -33,15 +34,29 @@ impl Page {
         self.state.run().annotated_text().text
     }
 
-    pub fn change<T>(&mut self, store: &mut Store, command: impl FnOnce(&mut PageState) -> T) {
+    /// The change still waits for the store's flush.
+    pub fn begin_change<T>(
+        &mut self,
+        store: &mut Store,
+        command: impl FnOnce(&mut PageState) -> T,
+    ) {
         command(&mut self.state);
         self.state.finish_work();
         self.work.save(&self.state, store);
     }
 
-    pub fn add_line(&mut self, store: &mut Store, line: &str) {
-        let text = format!("{}\n{line}", self.text());
-        self.change(store, |state| assert!(editor::set_text(state, &text)));
+    fn change<T>(&mut self, store: &mut Store, command: impl FnOnce(&mut PageState) -> T) {
+        self.begin_change(store, command);
+        store.flush();
+    }
+
+    pub fn set_text(&mut self, store: &mut Store, text: &str) {
+        self.begin_change(store, |state| assert!(editor::set_text(state, text)));
+    }
+
+    fn add_line(&mut self, store: &mut Store, line: &str) {
+        self.set_text(store, &format!("{}\n{line}", self.text()));
+        store.flush();
     }
 
     pub fn catch_up(&mut self, store: &Store) {
@@ -109,17 +124,66 @@ fn a_reopened_sheet_goes_on_from_its_last_action() {
 }
 
 #[test]
-fn replacing_a_sheet_begins_another_and_undo_leads_back() {
+fn a_sheet_that_is_pasted_over_one_with_the_same_names_keeps_that_as_a_version() {
     let mut store = Memory::default().new_tab();
-    let mut page = Page::open("#/capacity?sheet=", &store);
-    for text in ["d", "disk", "disk = 3 TB * 12", "", "users = 5"] {
-        page.change(&mut store, |state| editor::set_text(state, text));
+    let mut page = Page::open(&blank("capacity", "sheet"), &store);
+    page.set_text(
+        &mut store,
+        "users = 5
+storage = 3 TB",
+    );
+    store.expect_replacement();
+    page.set_text(
+        &mut store,
+        "users = 7
+storage = 9 TB",
+    );
+    let versions: Vec<_> = store.versions().iter().map(Item::title).collect();
+    assert_eq!((titles(&store), versions), (vec!["users = 7".into()], vec!["users = 5".into()]));
+
+    store.restore_version(&store.versions()[0]);
+    page.catch_up(&store);
+    assert_eq!(
+        page.text(),
+        "users = 5
+storage = 3 TB"
+    );
+}
+
+#[test]
+fn a_blank_page_begins_another_item_with_its_first_edit() {
+    let mut store = Memory::default().new_tab();
+    for (slug, key) in [("capacity", "sheet"), ("latency", "path"), ("design", "design")] {
+        for line in ["# One", "# Two"] {
+            let items = store.all().len();
+            let mut page = Page::open(&blank(slug, key), &store);
+            assert_eq!((page.state.messages.all(), page.work.id()), (&[][..], None));
+            page.add_line(&mut store, line);
+            assert_eq!(store.all().len(), items + 1);
+        }
     }
-    assert_eq!(titles(&store), ["users = 5", "disk = 3 TB * 12"]);
-    for _ in 0..2 {
-        page.change(&mut store, |state| state.revert(Back));
-    }
-    assert_eq!(page.work.id(), Some(store.all()[1].id));
+}
+
+#[test]
+fn another_variant_of_an_interview_is_another_item() {
+    let mut store = Memory::default().new_tab();
+    let mut page = Page::open("#/interview?record=2&problem=chat", &store);
+    page.add_line(&mut store, "writes = 500/s");
+    page.change(&mut store, |state| state.submit(Command::new("another", "")).unwrap());
+    assert_eq!(titles(&store), ["Chat", "Chat"]);
+}
+
+#[test]
+fn a_challenge_is_listed_as_passed_once_its_verdict_is_known() {
+    let mut store = Memory::default().new_tab();
+    let mut page = Page::open("#/design?challenge=busy", &store);
+    page.state.refine();
+    assert!(!passes_challenge(&page.state));
+    page.set_text(&mut store, &page.text().replace("service ->", "service machines=2 ->"));
+    page.state.refine();
+    assert!(passes_challenge(&page.state));
+    page.work.note_passed(&page.state, &mut store);
+    assert_eq!(titles(&store), ["One busy server: passed"]);
 }
 
 #[test]
@@ -145,7 +209,7 @@ fn a_challenge_offers_its_own_design_and_an_interview_is_kept() {
     let mut interview = Page::open("#/interview?record=2&problem=chat", &store);
     interview.add_line(&mut store, "writes = 500/s");
     assert_eq!(Page::offered_on("#/interview", &browser).text(), interview.text());
-    assert_eq!(titles(&store), ["Chat", "My design", "Busy"]);
+    assert_eq!(titles(&store), ["Chat", "My design", "One busy server"]);
 }
 
 #[test]

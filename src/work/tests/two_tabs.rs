@@ -1,10 +1,12 @@
-//! Two tabs edit, undo, delete and reload at random. Each learns of the other's changes late, and
-//! the storage is full now and then. Every edit adds a *mark*, a number that occurs nowhere else,
-//! and at the end the store must have each mark that no user has removed.
+//! Two tabs type, paste, undo, delete, download and reload at random. Each gets the lock and learns
+//! of the other's changes late, every download is refused, and the storage is full now and then.
+//! Every edit adds a *mark*, a number that occurs nowhere else, and at the end the store must have
+//! each mark that no user has taken back. One that was pasted over may be in an earlier version.
 
 use super::pages::Page;
 use super::*;
 use crate::learning::progress::Progress;
+use crate::state::explore::open_work::blank;
 use explainer::player::HistoryDirection::Back;
 use sim::random::{Stream, stream};
 use std::collections::BTreeSet;
@@ -57,13 +59,27 @@ impl Tab {
     }
 
     fn homework_id(&self) -> Id {
-        homework::item_of(&self.homework).id
+        item_of(&self.homework).id
     }
 
     /// What the browser's `storage` event does.
     fn hear_of_changes(&mut self) {
-        self.store.retry();
+        self.store.flush();
+        let title_of_selected = |writing: &Writing| Some(writing.step()?.title);
+        let (title, id) =
+            (title_of_selected(&self.lecture.writing), self.lecture.writing.selection_id());
+        let is_same_lecture = self.store.open_lecture() == Some(self.lecture.id);
         self.lecture.catch_up(&self.store);
+        // Typing goes on in the same slide. A title only grows, unless Undo shortens it.
+        let writing = &self.lecture.writing;
+        let has_title = |title: &String| writing.steps().iter().any(|step| step.title == *title);
+        if is_same_lecture
+            && writing.selection_id() == id
+            && let Some(title) = title.filter(has_title)
+        {
+            let (before, now) = (marks_in(&title), marks_in(&title_of_selected(writing).unwrap()));
+            assert!(before.is_empty() || !before.is_disjoint(&now), "{title}:\n{}", writing.text());
+        }
         self.pages.iter_mut().for_each(|page| page.catch_up(&self.store));
         if let Ok(stored) = HandIn::read(&self.store.body(self.homework_id())) {
             self.homework = stored;
@@ -77,9 +93,9 @@ impl Tab {
             Kind::Lecture => {
                 self.lecture.edit(&mut self.store, |writing| edit_lecture(writing, mark, random))
             }
-            Kind::Sheet => self.pages[0].add_line(&mut self.store, &format!("# {mark}")),
-            Kind::Design => self.pages[1].add_line(&mut self.store, &format!("# {mark}")),
-            Kind::Interview => self.pages[2].add_line(&mut self.store, &format!("# {mark}")),
+            Kind::Sheet => self.add_line(0, mark),
+            Kind::Design => self.add_line(1, mark),
+            Kind::Interview => self.add_line(2, mark),
             Kind::Figure => {
                 let edited = marks_in(&self.figure).into_iter().collect::<Vec<_>>().join(" ");
                 let drafts = figure::Drafts { fresh: "", edited: &format!("{edited} {mark}") };
@@ -103,11 +119,70 @@ impl Tab {
         Marks::new()
     }
 
+    fn add_line(&mut self, page: usize, mark: &str) {
+        let text = format!("{}\n# {mark}", self.pages[page].text());
+        self.pages[page].set_text(&mut self.store, &text);
+    }
+
+    /// Types a mark letter by letter at the end of the selected slide's notes. Before each letter,
+    /// `other` may change the lecture.
+    fn type_notes(&mut self, mark: &str, other: &mut Tab, random: &mut Stream) {
+        self.made.insert(mark.into());
+        // Two tabs that type in one field at once would mix their letters.
+        other.hear_of_changes();
+        self.hear_of_changes();
+        if self.lecture.writing.steps().is_empty() {
+            self.lecture.edit(&mut self.store, Writing::add_text_slide).unwrap();
+        }
+        for letter in format!("/{mark}").chars() {
+            if random.below(3) == 0 {
+                other.hear_of_changes();
+                let slides = other.lecture.writing.steps().len().max(1) as u32;
+                other.lecture.writing.selected = random.below(slides) as usize;
+                let to = random.below(slides) as usize;
+                other.lecture.edit(&mut other.store, |writing| writing.move_step(to));
+                other.store.flush();
+                self.hear_of_changes();
+            }
+            self.lecture.edit(&mut self.store, |writing| {
+                writing.edit_step(Some("notes"), |step| step.metadata.notes.push(letter));
+            });
+        }
+    }
+
+    /// Replaces the whole of a sheet, a design or the lecture.
+    fn paste(&mut self, mark: &str, random: &mut Stream) {
+        self.made.insert(mark.into());
+        self.store.expect_replacement();
+        match random.below(3) {
+            0 => self.pages[0].set_text(&mut self.store, &format!("users = 5\n# {mark}")),
+            1 => {
+                let nothing = Page::open(&blank("design", "design"), &self.store).text();
+                self.pages[1].set_text(&mut self.store, &format!("{nothing}\n# {mark}"));
+            }
+            _ => {
+                let text = week(mark.parse().unwrap());
+                self.lecture.edit(&mut self.store, |writing| writing.set_text(text, None));
+            }
+        }
+    }
+
+    /// Starts a download that never arrives. Closing the tab is then still asked about, if its work
+    /// is stored nowhere else.
+    fn download_in_vain(&mut self, browser: &Memory) {
+        self.store.note_download(backup::has);
+        self.store.flush();
+        let stored = browser.new_tab();
+        let is_only_here =
+            |item: &Item| item.id != Id::PROGRESS && stored.get(item.id).as_ref() != Some(item);
+        assert!(self.store.has_unstored_work() || !self.store.all().iter().any(is_only_here));
+    }
+
     /// Presses Undo in one of the editors. Returns the marks that it has taken off the screen.
     fn undo(&mut self, random: &mut Stream) -> Marks {
         let (before, after) = if let Some(page) = self.pages.get_mut(random.below(6) as usize) {
             let before = page.text();
-            page.change(&mut self.store, |state| state.revert(Back));
+            page.begin_change(&mut self.store, |state| state.revert(Back));
             (before, page.text())
         } else {
             let before = self.lecture.writing.text().to_string();
@@ -148,6 +223,7 @@ fn two_tabs(browser: &Memory, random: &mut Stream) -> ([Tab; 2], Marks) {
     for (number, kind) in Kind::ALL.into_iter().enumerate() {
         first.edit(kind, &format!("{MARK_START}{}", 9_000 + number), random);
     }
+    first.store.flush();
     let second = Tab::open(browser, Memory::default(), first.fragments());
     assert!(second.pages.iter().all(|page| page.work.id().is_some()));
     let marks = first.made.clone();
@@ -163,10 +239,11 @@ fn two_tabs_lose_no_edit() {
         let (mut tabs, mut expected) = two_tabs(&browser, random);
 
         for number in 0..MOVES {
-            let tab = &mut tabs[random.below(2) as usize];
-            match random.below(20) {
+            tabs.rotate_left(random.below(2) as usize);
+            let [tab, other] = &mut tabs;
+            let mark = format!("{MARK_START}{}", 1_000 + number);
+            match random.below(26) {
                 0..=9 => {
-                    let mark = format!("{MARK_START}{}", 1_000 + number);
                     // Lectures have the most ways to merge, so they get more edits.
                     let kind = Kind::ALL.get(random.below(10) as usize).unwrap_or(&Kind::Lecture);
                     expected = &expected - &tab.edit(*kind, &mark, random);
@@ -180,6 +257,7 @@ fn two_tabs_lose_no_edit() {
                 12..=14 => tab.hear_of_changes(),
                 15 => {
                     tab.undo_deletions();
+                    tab.store.flush();
                     *tab = Tab::open(&browser, tab.own_storage.clone(), tab.fragments());
                 }
                 16 => {
@@ -188,7 +266,17 @@ fn two_tabs_lose_no_edit() {
                 }
                 17 => tab.undo_deletions(),
                 18 => browser.fill_up(),
-                _ => browser.make_room(),
+                19 => browser.make_room(),
+                20 => {
+                    tab.paste(&mark, random);
+                    expected.insert(mark);
+                }
+                21 => {
+                    tab.type_notes(&mark, other, random);
+                    expected.insert(mark);
+                }
+                22 => tab.download_in_vain(&browser),
+                _ => _ = tab.store.flush(),
             }
         }
 
@@ -197,10 +285,14 @@ fn two_tabs_lose_no_edit() {
             tab.undo_deletions();
             tab.hear_of_changes();
         }
-        // What a backup restores in another browser is certainly in the store.
+        // What a backup restores in another browser is certainly in the store. It has neither
+        // homework nor earlier versions.
         let mut elsewhere = Memory::default().new_tab();
         open_file(&mut elsewhere, &browser.new_tab().backup());
-        let lost = &expected - &marks_in(&elsewhere.backup());
+        let mut kept = elsewhere.all();
+        kept.extend(browser.new_tab().all_of(Kind::Homework));
+        kept.extend(tabs.iter().flat_map(|tab| tab.store.versions()));
+        let lost = &expected - &kept.iter().flat_map(|item| marks_in(&item.body)).collect();
         assert!(lost.is_empty(), "seed {seed} loses {lost:?}");
         other_versions += elsewhere.all().iter().filter(|item| item.is_other_version).count();
     }

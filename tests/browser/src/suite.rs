@@ -60,6 +60,8 @@ const QUICK: &[&str] = &[
     "exam::homework_is_answered_and_marked",
     // Keeping work
     "my_work::homework_in_two_tabs_has_both_answers",
+    "keeping::a_sheet_that_is_pasted_over_can_be_restored",
+    "keeping::two_tabs_that_type_at_once_lose_no_letter",
     "my_work::an_earlier_releases_work_arrives_and_moves_to_another_browser",
 ];
 
@@ -71,6 +73,7 @@ const RELEASE: &[&str] = &[
     "saved",
     "lectures::the_file_for_students_plays_from_a_disk",
     "my_work::the_single_file_asks_before_it_closes_on_an_unsaved_lecture",
+    "shared_computer::the_single_file_stores_no_readable_answer_or_secret",
     "clean_urls",
     "algorithm::a_lesson_a_slide_and_a_figure_have_rules_and_source",
     "algorithm::other_figures_load_nothing_for_it",

@@ -13,6 +13,7 @@ mod subjects;
 mod world;
 
 pub use designer::{model, workbench};
+pub use form::passes;
 
 use explainer::{
     Calculator, Correction, Explainer, Meta, Related, RelatedLink, Source, Strokes, Workbench,

@@ -17,6 +17,7 @@ use crate::web::dom::signal::State;
 use crate::web::dom::visit::use_visit;
 use crate::web::loading::{Lazy, Missing};
 use crate::web::paint::canvas::Fit;
+use crate::web::state::progress::note_guess;
 use crate::web::state::{
     Host, PageContext, PageState, PaneKind, Place, Side, open_step, provide_page, use_page,
     way_back,
@@ -280,21 +281,19 @@ fn keep_memory(figure: Figure, guess: State<Option<usize>>, chapter: Option<Chap
 /// answer plays that variation. `chosen` keeps the index of the reader's first answer.
 fn bind_guess(section: &Bound, figure: Figure, chosen: State<Option<usize>>, step: &'static Step) {
     let Some(strip) = section.try_find(handle::GUESS) else { return };
+    let Ok(Some(Variation { question, .. })) = Variation::read(&step.metadata) else { return };
     let page = use_page();
     let options = strip.find_all(handle::GUESS_OPTION);
     let right =
         options.iter().position(|option| option.get_attr(handle::RIGHT_OPTION.name()).is_some());
-    let play = move || {
-        if let Ok(Some(variation)) = Variation::read(&step.metadata) {
-            page.update(|state| {
-                state.restart_step(step.with_moves(figure.article.entry, &variation.moves))
-            });
-        }
-    };
+    let play = move || page.update(attempt::play_guess);
     for (index, option) in options.into_iter().enumerate() {
         option.attr("aria-pressed", move || Some((chosen.get() == Some(index)).to_string()));
         option.on(ev::click, move |_| {
-            chosen.set(chosen.get_untracked().or(Some(index)));
+            if chosen.get_untracked().is_none() {
+                chosen.set(Some(index));
+                note_guess(figure.spot.place(), question, right == Some(index));
+            }
             play();
         });
     }

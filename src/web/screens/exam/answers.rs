@@ -90,6 +90,11 @@ impl Work {
         }
     }
 
+    /// Whether this page has started a download of the answers as they are now.
+    pub fn is_handed_in(self) -> bool {
+        self.saved_replies.get() == Some(self.hand_in.get().replies)
+    }
+
     /// The message below the save button; empty until that is pressed.
     pub fn status(self) -> String {
         let replies = self.hand_in.get().replies;
@@ -113,6 +118,6 @@ impl Work {
         let title = format!("{} {title}", hand_in.name.as_str());
         self.status.set(save(&title, ENDING, "text/plain", hand_in.write().as_bytes()));
         self.saved_replies.set(Some(hand_in.replies));
-        change_work(|store| store.note_in_file(self.id));
+        change_work(|store| store.note_download(|id| id == self.id));
     }
 }

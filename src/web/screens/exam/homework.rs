@@ -8,13 +8,14 @@ use super::{Alert, Head, sentence};
 use crate::exam::hand_in::HandIn;
 use crate::exam::name::Name;
 use crate::exam::{Exam, seeds};
+use crate::web::dom::notice;
 use crate::web::dom::owned::effect;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
-use crate::web::state::work::with_work;
+use crate::web::state::work::{change_work, with_work};
 use crate::web::widgets::exercise::{HomeworkCard, Question};
 use crate::web::widgets::work::{date_of, delete, once_per_double_click};
-use crate::work::{Item, homework};
+use crate::work::{Item, Store, homework};
 use leptos::prelude::*;
 use leptos::{ev, html};
 use std::sync::Arc;
@@ -22,11 +23,22 @@ use std::sync::Arc;
 const ABOUT_NAME: &str = "Your name decides your numbers. Write it as your teacher knows it. If \
                           somebody in your class has the same name, add your student number.";
 
+const BEFORE_LEAVING: &str = "Do others use this computer? Check that you have the file, and then \
+                              remove your answers. Otherwise the next person can read them.";
+
 /// `None` until the student has said who they are.
 type Present = State<Option<Student>>;
 
+/// Also ends the offer to undo a removal, which would bring back the last student's answers.
+fn begin_as(student: Student, present: Present) {
+    change_work(Store::begin_homework);
+    notice::dismiss();
+    present.set(Some(student));
+}
+
 #[component]
 pub fn HomeworkPage(exam: Exam) -> impl IntoView {
+    change_work(|store| store.unlock(&exam.homework()));
     let title = exam.heading().to_string();
     let size = sentence(&exam.size());
     let present: Present = State::new(None);
@@ -67,7 +79,7 @@ fn KnownStudents(code: String, present: Present) -> impl IntoView {
         let student = Student { name: name.clone(), id };
         view! {
             <li class="exam-row">
-                <button type="button" on:click=move |_| _ = present.set(Some(student.clone()))>
+                <button type="button" on:click=move |_| begin_as(student.clone(), present)>
                     <span>"Continue as " <bdi>{name.as_str().to_string()}</bdi></span>
                 </button>
                 <small>{facts.join(" · ")}</small>
@@ -104,9 +116,9 @@ fn NameForm(code: String, present: Present) -> impl IntoView {
         // The same name must give the same numbers, however a keyboard encodes its accents.
         let typed = String::from(js_sys::JsString::from(input.value()).normalize("NFKC"));
         match Name::read(&typed) {
-            Ok(name) => present.set(Some(Student { id: homework::id_of(&code, &name), name })),
-            Err(why) => mistake.set(why),
-        };
+            Ok(name) => begin_as(Student { id: homework::id_of(&code, &name), name }, present),
+            Err(why) => _ = mistake.set(why),
+        }
     };
     view! {
         <form class="exam-card exam-name" on:submit=begin>
@@ -202,7 +214,7 @@ fn Task(index: usize, drawn: Drawn, work: Work) -> impl IntoView {
         }
     };
     view! {
-        <section class="exam-task">
+        <section class="exam-task" data-no-draft="">
             <h2 class="kicker exam-rule">
                 {format!("Question {} of {}", index + 1, total)}
             </h2>
@@ -248,7 +260,11 @@ fn HandInCard(#[prop(into)] title: String, work: Work) -> impl IntoView {
             <h2 prop:textContent=progress />
             <p prop:textContent=reminder />
             <div class="exam-row">
-                <button type="button" class="primary" on:click=move |_| work.save(&title)>
+                <button
+                    type="button"
+                    class:primary=move || !work.is_handed_in()
+                    on:click=move |_| work.save(&title)
+                >
                     "Save the file to hand in"
                 </button>
             </div>
@@ -257,8 +273,13 @@ fn HandInCard(#[prop(into)] title: String, work: Work) -> impl IntoView {
                 "Send that file to your teacher as it is. To go on at another computer, drop it \
                  on this page."
             </small>
+            <p class="exam-leaving" hidden=move || !work.is_handed_in()>{BEFORE_LEAVING}</p>
             <div class="exam-row">
-                <button type="button" on:click=once_per_double_click(move || delete(work.id))>
+                <button
+                    type="button"
+                    class:primary=move || work.is_handed_in()
+                    on:click=once_per_double_click(move || delete(work.id))
+                >
                     "Remove my answers from this computer"
                 </button>
             </div>

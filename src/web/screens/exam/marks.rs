@@ -49,7 +49,7 @@ pub fn MarksPage(exam: Exam) -> impl IntoView {
             </div>
         </Head>
     };
-    let files = received();
+    let files = received(&exam.homework());
     if files.is_empty() {
         return view! { {head} <DropZone /> }.into_any();
     }

@@ -99,7 +99,7 @@ fn page(
         Exam { secret: secrecy::fresh_secret(), ..Exam::new(&link, fresh_seed(), built_in)? }
     };
     let page = Page::of(&link);
-    browser::replace_fragment(&secrecy::shown_fragment(&exam, page));
+    secrecy::write_address(&exam, page);
     Ok(match page {
         Page::Choice => view! { <ChoicePage exam built_in /> }.into_any(),
         Page::Sheets => view! { <SheetsPage exam /> }.into_any(),
@@ -108,8 +108,9 @@ fn page(
     })
 }
 
+/// The key of the students' stored answers comes from the seed, so it must be hard to guess.
 fn fresh_seed() -> u64 {
-    (js_sys::Math::random() * 1e6) as u64
+    (js_sys::Math::random() * 1e15) as u64
 }
 
 #[component]

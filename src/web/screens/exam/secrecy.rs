@@ -12,8 +12,8 @@ use crate::web::state::arrival::open_anew;
 use leptos::prelude::*;
 use link::Link;
 
-/// With an exam's code after it, the key under which the tab stores that exam's secret.
-const STORAGE_PREFIX: &str = "moving-parts.secret.1.";
+/// With an exam's code after it, the key under which releases up to 2.0.0 stored its secret.
+const OLD_STORAGE_PREFIX: &str = "moving-parts.secret.1.";
 /// With an exam's code after it, the text that replaces the secret in the address bar.
 const HIDDEN_PREFIX: &str = "hidden-";
 const NOT_IN_THIS_TAB: &str =
@@ -50,27 +50,27 @@ pub fn SecretWarning(exam: impl Fn() -> Exam + 'static) -> impl IntoView {
     })
 }
 
-/// The fragment for the address bar. A browser may print the address on each sheet, so on the page
-/// of the sheets the secret is moved to the tab's storage. Hiding it on `beforeprint` is not
-/// enough: Chromium can have read the address by then.
-pub fn shown_fragment(exam: &Exam, page: Page) -> String {
+/// Writes a page's address. A browser may print the address on each sheet, so on the page of the
+/// sheets the secret moves to the history entry, which no other page can read. Hiding it on
+/// `beforeprint` is not enough: Chromium can have read the address by then.
+pub fn write_address(exam: &Exam, page: Page) {
     let fragment = exam.fragment(page);
-    if page != Page::Sheets {
-        return fragment;
-    }
-    let Some(secret) = exam.secret else { return fragment };
-
+    let (Page::Sheets, Some(secret)) = (page, exam.secret) else {
+        return browser::replace_fragment(&fragment);
+    };
     let secret = secret.to_string();
-    let code = exam.code_of_variants();
-    Store::Tab.set(&format!("{STORAGE_PREFIX}{code}"), &secret);
-    fragment.replace(&secret, &format!("{HIDDEN_PREFIX}{code}"))
+    let hidden = format!("{HIDDEN_PREFIX}{}", exam.code_of_variants());
+    browser::replace_history_entry(&fragment.replace(&secret, &hidden), Some(&secret));
 }
 
-/// Puts back the secret that `shown_fragment` has hidden.
+/// Puts back the secret that `write_address` has hidden.
 pub fn restore_secret(link: &mut Link) -> Result<(), String> {
     for (_, value) in link.parts.iter_mut().filter(|(key, _)| key == SECRET) {
         if let Some(code) = value.strip_prefix(HIDDEN_PREFIX) {
-            *value = Store::Tab.get(&format!("{STORAGE_PREFIX}{code}")).ok_or(NOT_IN_THIS_TAB)?;
+            let old_key = format!("{OLD_STORAGE_PREFIX}{code}");
+            let secret = browser::history_state().or_else(|| Store::Tab.get(&old_key));
+            Store::Tab.remove(&old_key);
+            *value = secret.ok_or(NOT_IN_THIS_TAB)?;
         }
     }
     Ok(())

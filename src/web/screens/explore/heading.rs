@@ -12,6 +12,7 @@ use crate::web::dom::signal::State;
 use crate::web::dom::{bind, browser, site};
 use crate::web::loading::topics;
 use crate::web::state::use_page;
+use crate::web::widgets::open_work::NewWorkButton;
 use crate::web::widgets::top_bar;
 use leptos::ev;
 use leptos::prelude::*;
@@ -70,6 +71,7 @@ pub fn Heading() -> impl IntoView {
                 <Nearby />
             </nav>
             <div class="question-tools">
+                <NewWorkButton />
                 <button type="button" hidden=move || !page.is_comparing() on:click=stop_comparing>
                     "Stop comparing"
                 </button>

@@ -139,8 +139,13 @@ fn MissedRow<'a>(visit: &'a Visit, missed: &'a Missed) -> impl IntoView + use<> 
     };
     let lesson = visit.lesson.clone();
     let step = missed.step;
-    // After that one step, the reader returns to this list.
+    let is_guess = missed.is_guess();
+    let href = if is_guess { lesson_href(&lesson, step) } else { lesson.fragment(step) };
+    // After that one step, the reader returns to this list. An article has no “Next” for that.
     let set_way_back = move |_| {
+        if is_guess {
+            return;
+        }
         way_back::set(Some(WayBack {
             lesson: lesson.clone(),
             step: Some(step),
@@ -149,7 +154,7 @@ fn MissedRow<'a>(visit: &'a Visit, missed: &'a Missed) -> impl IntoView + use<> 
     };
     view! {
         <li>
-            <a href=visit.lesson.fragment(step) on:click=set_way_back>
+            <a href=href on:click=set_way_back>
                 <span>{missed.question.clone()} <small>{visit.title.clone()}</small></span>
                 <small>{when}</small>
             </a>

@@ -129,7 +129,7 @@ fn Heading<'a>(subject: &'a Subject<'a>) -> impl IntoView + use<> {
 fn Exports(anki_cards: String) -> impl IntoView {
     let save = move |_| {
         notice::announce(if browser::save("moving-parts-anki.txt", "text/plain", &anki_cards) {
-            "In Anki, import the saved file with the note type Cloze."
+            "In Anki, import the downloaded file with the note type Cloze."
         } else {
             "The browser did not allow the download."
         });

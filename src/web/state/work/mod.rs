@@ -7,10 +7,11 @@ use crate::web::dom::owned::listen;
 use crate::web::dom::signal::{State, Trigger};
 use crate::web::dom::storage::{self, Store as BrowserStore};
 use crate::web::dom::visit::use_visit;
-use crate::web::dom::{browser, frame, notice};
-use crate::work::{Storage, Store, backup};
+use crate::web::dom::{browser, download, frame, lock, notice};
+use crate::work::{Item, Kind, Readers, Storage, Store, backup};
 use leptos::ev;
 use leptos::prelude::*;
+use leptos::task::spawn_local;
 
 impl Storage for BrowserStore {
     fn keys(&self) -> Vec<String> {
@@ -40,24 +41,35 @@ struct Connection {
     store: Store,
     changed: Trigger,
     is_persistent: State<bool>,
+    /// Whether a flush is waiting for the lock.
+    is_flush_due: bool,
 }
 
 impl Default for Connection {
     fn default() -> Connection {
         if !frame::embedded() {
-            listen(&window(), ev::storage, |_| change_work(Store::retry));
+            // Another tab's change may also have made room for what this one could not store.
+            listen(&window(), ev::storage, |_| change_work(|_| ()));
+            listen(&window(), ev::paste, |_| expect_replacement());
+            listen(&window(), ev::drop, |_| expect_replacement());
+            listen(&window(), ev::pagehide, |_| _ = flush_now());
             listen(&window(), ev::Custom::new("beforeunload"), ask_before_leaving);
             storage::if_persistent(note_persistence);
             warning::mount_soon();
+            // Opening the store may change items.
+            browser::after_ms(0, flush_soon);
         }
+        let readers = if is_local_file() { Readers::AllLocalFiles } else { Readers::OurSite };
         Connection {
             store: Store::open(
                 Box::new(BrowserStore::Lasting),
                 Box::new(BrowserStore::Tab),
+                readers,
                 now_ms,
             ),
             changed: Trigger::new(),
             is_persistent: State::new(false),
+            is_flush_due: false,
         }
     }
 }
@@ -81,7 +93,46 @@ pub fn change_work<T>(change: impl FnOnce(&mut Store) -> T) -> T {
         ask_to_persist();
     }
     connection.read_value().changed.notify();
+    flush_soon();
     result
+}
+
+/// Keeps the version that the next edit replaces, because that edit is a paste or an import.
+pub fn expect_replacement() {
+    use_visit::<Connection>().write_value().store.expect_replacement();
+}
+
+fn flush_soon() {
+    let connection = use_visit::<Connection>();
+    if with_work_untracked(Store::needs_flush) && !connection.read_value().is_flush_due {
+        connection.write_value().is_flush_due = true;
+        spawn_local(flush());
+    }
+}
+
+async fn flush() {
+    if frame::embedded() {
+        flush_now();
+    } else {
+        lock::exclusively(flush_now).await;
+    }
+}
+
+/// Stores this tab's changes without the lock, for which a page that is closing cannot wait. Returns
+/// whether it has written anything.
+pub fn flush_now() -> bool {
+    let connection = use_visit::<Connection>();
+    connection.write_value().is_flush_due = false;
+    let has_written = connection.write_value().store.flush();
+    connection.read_value().changed.notify();
+    has_written
+}
+
+/// Merges the items of a file into the store, and says what they have added.
+pub async fn add_file(items: Vec<Item>) -> String {
+    let additions = change_work(|store| store.add_file(items));
+    flush().await;
+    with_work_untracked(|store| additions.message(store))
 }
 
 pub fn ask_to_persist() {
@@ -117,11 +168,12 @@ impl Durability {
         match self {
             Durability::LocalFile => {
                 "This page is a local file. Firefox shows your work only while that file keeps its \
-                 name and folder. In Chrome and Edge, other local pages can read your work."
+                 name and folder. In Chrome and Edge, other local pages can read your work, \
+                 except homework."
             }
             Durability::Erasable => {
                 "Your work is only in this browser, which may erase it: Safari after seven days \
-                 without a visit, a private window when it closes."
+                 in which you have not used this site, a private window when it closes."
             }
             Durability::Persistent => {
                 "Your work is only in this browser, which has agreed to keep it, unless this is a \
@@ -137,6 +189,7 @@ fn is_local_file() -> bool {
 
 /// Makes the browser ask, if work could be lost with the tab.
 fn ask_before_leaving(event: ev::Event) {
+    flush_now();
     let is_at_risk = |store: &Store| {
         store.has_unstored_work() || (is_local_file() && store.has_edits_for_a_file())
     };
@@ -147,18 +200,16 @@ fn ask_before_leaving(event: ev::Event) {
     }
 }
 
-/// Downloads all work as one file.
+/// Downloads the user's work as one file.
 pub fn save_backup() {
     if !browser::save(backup::FILE_NAME, "text/plain", &with_work_untracked(Store::backup)) {
         return notice::announce("The browser did not allow the download.");
     }
-    change_work(|store| {
-        for item in store.all() {
-            store.note_in_file(item.id);
-        }
-    });
-    let name = backup::FILE_NAME;
-    notice::confirm(&format!(
-        "Saved as {name}. To restore your work, drop that file on this site."
-    ));
+    change_work(|store| store.note_download(backup::has));
+    let started = download::started(backup::FILE_NAME);
+    let mut message = format!("{started} To restore your work, drop that file on this site.");
+    if with_work_untracked(|store| !store.all_of(Kind::Homework).is_empty()) {
+        message += " Homework is not in it: save that on its own page.";
+    }
+    notice::mention(&message);
 }

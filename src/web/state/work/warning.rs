@@ -1,10 +1,10 @@
 //! The warning that the browser has refused to store some work. It is above whatever screen is
-//! open, until the work is stored or in a file.
+//! open, until the work is stored.
 
 use super::{save_backup, with_work};
 use crate::web::dom::signal::State;
 use crate::web::dom::{bind, browser};
-use crate::work::Store;
+use crate::work::{Kind, Store};
 use leptos::prelude::*;
 
 /// Waits until the store is open, which the warning reads.
@@ -17,6 +17,7 @@ pub fn mount_soon() {
 fn Warning() -> impl IntoView {
     let is_dismissed = State::new(false);
     let is_shown = move || with_work(Store::has_unstored_work) && !is_dismissed.get();
+    let has_no_homework = || !with_work(Store::unstored_kinds).contains(&Kind::Homework);
     view! {
         <div class="contents">
             <Show when=is_shown>
@@ -25,6 +26,9 @@ fn Warning() -> impl IntoView {
                         <p>
                             "The browser’s storage is full or blocked, so your latest changes end \
                              with this tab. Save them as a file, or delete something under My work."
+                            <span hidden=has_no_homework>
+                                " For homework, press “Save the file to hand in”."
+                            </span>
                         </p>
                         <button type="button" on:click=|_| save_backup()>
                             "Save as a file"

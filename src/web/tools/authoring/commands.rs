@@ -18,6 +18,7 @@ use teaching::lesson::{self, authoring, own};
 /// Carries out what a button elsewhere in the app has requested.
 pub fn run(task: Task) {
     let desk = use_desk();
+    desk.catch_up();
     notice::dismiss();
     match task {
         Task::AddRun(page) => add(desk, run_as_slide(page).into_iter().collect()),

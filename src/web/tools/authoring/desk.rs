@@ -10,8 +10,8 @@ use crate::web::dom::signal::{State, Trigger};
 use crate::web::dom::visit::use_visit;
 use crate::web::loading::topics;
 use crate::web::state::work::{Durability, change_work, with_work, with_work_untracked};
-use crate::work::Id;
 use crate::work::lecture::OpenLecture;
+use crate::work::{Id, Store};
 use explainer::Entry;
 use leptos::prelude::*;
 use teaching::lesson::draft::DraftStep;
@@ -65,7 +65,8 @@ impl Desk {
         self.lecture.read_value().id
     }
 
-    fn catch_up(self) {
+    /// Takes in what other tabs have changed.
+    pub fn catch_up(self) {
         if with_work_untracked(|store| self.lecture.write_value().catch_up(store)) {
             self.changed.notify();
             self.rebuild_form();
@@ -124,23 +125,29 @@ impl Desk {
     /// Says where the open lecture is saved.
     pub fn whereabouts(self) -> &'static str {
         let id = self.id();
-        let is_in_file = with_work(|store| store.get(id).is_some_and(|item| item.is_in_file));
         if !with_work(|store| store.is_stored(id)) {
             "only in this tab"
-        } else if Durability::current() == Durability::LocalFile && !is_in_file {
-            "not in a file yet"
+        } else if Durability::current() == Durability::LocalFile
+            && with_work(Store::has_edits_for_a_file)
+        {
+            "not downloaded yet"
         } else {
             "saved in this browser"
         }
     }
 
-    pub fn note_in_file(self) {
-        change_work(|store| store.note_in_file(self.id()));
+    pub fn note_download(self) {
+        change_work(|store| store.note_download(|id| id == self.id()));
     }
 
-    /// Changes the draft and stores it. The form stays as it is.
+    /// The `data-field` of a form's field, by which typing goes on in it when the form is rebuilt.
+    pub fn field_identity(self, label: &str) -> String {
+        format!("{} {label}", self.with_untracked(Writing::selection_id))
+    }
+
+    /// Changes the draft as the author sees it, and stores it, which merges it with what other tabs
+    /// have changed. The form stays as it is.
     pub fn update<T>(self, change: impl FnOnce(&mut Writing) -> T) -> T {
-        self.catch_up();
         let result = change_work(|store| self.lecture.write_value().edit(store, change));
         self.changed.notify();
         result

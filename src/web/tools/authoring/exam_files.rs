@@ -15,7 +15,7 @@ use crate::web::dom::{browser, hosting};
 use crate::web::loading::topics;
 use crate::web::state::arrival::open_anew;
 use crate::web::state::received::{received as opened_before, set_received};
-use crate::web::state::work::change_work;
+use crate::web::state::work::add_file;
 use crate::web::widgets::work::open_homework;
 use crate::work;
 use link::Link;
@@ -89,18 +89,17 @@ pub async fn receive(Listed { path, file }: &Listed) -> Vec<Received> {
     }
 }
 
-/// Marks hand-ins, or lets a student resume their own, depending on the open page.
+/// Marks hand-ins, or lets a student resume their own. The files of a single student are marked
+/// only on a teacher's page.
 pub fn open_hand_ins(files: Vec<Received>) {
     dismiss();
     let here = here();
-    if here.slug == HOMEWORK
-        && let [Received { content: Ok(hand_in), .. }] = &files[..]
-    {
-        return resume(hand_in);
+    let is_on_exam = here.slug == EXAM;
+    if !is_on_exam && let Some(hand_ins) = received::of_one_student(&files) {
+        return leptos::task::spawn_local(resume(hand_ins));
     }
 
     let code = code_of(&here);
-    let is_on_exam = here.slug == EXAM;
     let has_exercises = here.parts.iter().any(|(key, _)| key == url::OURS || key == url::OWN);
     let is_for_open_exam = is_on_exam && files.iter().any(|file| file.is_for(&code));
     if (is_marking() && has_exercises) || is_for_open_exam {
@@ -122,7 +121,7 @@ pub fn open_hand_ins(files: Vec<Received>) {
 fn mark(homework: Link, files: Vec<Received>) {
     let code = code_of(&homework);
     let is_table_open = is_marking();
-    let mut hand_ins = opened_before();
+    let mut hand_ins = opened_before(&if is_table_open { here() } else { homework.clone() });
     hand_ins.retain(|earlier| (is_table_open || earlier.is_for(&code)) && !files.contains(earlier));
     hand_ins.extend(files);
 
@@ -131,13 +130,15 @@ fn mark(homework: Link, files: Vec<Received>) {
             "A table holds at most {MOST_FILES} files. Save it, then erase its marks."
         ));
     }
-    set_received(hand_ins);
+    set_received(&homework, hand_ins);
     open_anew(&Page::Marks.fragment(homework), None);
 }
 
-/// Merges a student's file with their answers in this browser, and opens the homework.
-fn resume(hand_in: &HandIn) {
-    let message = change_work(|store| store.add_file(vec![work::homework::item_of(hand_in)]));
-    open_homework(hand_in);
+/// Merges a student's files with their answers in this browser, and opens the homework.
+async fn resume(hand_ins: Vec<HandIn>) {
+    let message = add_file(hand_ins.iter().map(work::homework::item_of).collect()).await;
+    if let Some(hand_in) = hand_ins.last() {
+        open_homework(hand_in);
+    }
     confirm(&message);
 }

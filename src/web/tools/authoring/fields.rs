@@ -1,5 +1,6 @@
 //! The labelled fields of the lesson editor. Their text is set once, so that the caret stays where
-//! it is while the author types.
+//! it is while the author types. It is their `defaultValue`, because Leptos sets `value` only a
+//! moment later, which would move a caret that has just been restored.
 
 use super::desk::{NewField, use_desk};
 use crate::web::dom::owned::Timer;
@@ -19,13 +20,15 @@ pub fn TextField(
     #[prop(optional)] node_ref: NodeRef<html::Input>,
 ) -> impl IntoView {
     let typed = move |event| _ = on_input.try_run(event_target_value(&event));
+    let identity = use_desk().field_identity(&label);
     view! {
         <label class="field">
             <span>{label}</span>
             <input
                 class="text"
                 autocomplete="off"
-                prop:value=value
+                data-field=identity
+                prop:defaultValue=value
                 node_ref=node_ref
                 on:input=typed
             />
@@ -43,15 +46,17 @@ pub fn TextArea(
     #[prop(optional)] node_ref: NodeRef<html::Textarea>,
 ) -> impl IntoView {
     let typed = move |event| _ = on_input.try_run(event_target_value(&event));
+    let identity = use_desk().field_identity(&label);
     view! {
         <label class="field">
             <span>{label}</span>
             <textarea
                 class="text"
                 autocomplete="off"
+                data-field=identity
                 rows=rows
                 placeholder=placeholder
-                prop:value=value
+                prop:defaultValue=value
                 node_ref=node_ref
                 on:input=typed
             />

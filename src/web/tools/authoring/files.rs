@@ -15,7 +15,7 @@ use crate::web::dom::browser;
 use crate::web::dom::notice::{announce, confirm};
 use crate::web::loading::topics;
 use crate::web::state::arrival::open_anew;
-use crate::web::state::work::{ask_to_persist, change_work};
+use crate::web::state::work::{add_file, ask_to_persist};
 use crate::web::tools::data::{Source, offer_data};
 use crate::work::{self, Id, Item};
 use teaching::lesson::{self, own};
@@ -105,7 +105,7 @@ fn open(texts: Vec<(String, String)>) {
     let name = texts.first().map(|(name, _)| name.clone()).unwrap_or_default();
     match files::recognise(texts) {
         Ok(Opened::Lesson(text)) => leptos::task::spawn_local(open_lesson(text)),
-        Ok(Opened::Work(items)) => add_work(items),
+        Ok(Opened::Work(items)) => leptos::task::spawn_local(add_work(items)),
         Ok(Opened::Exercises(files)) => {
             leptos::task::spawn_local(exam_files::open_exercises(files))
         }
@@ -115,10 +115,10 @@ fn open(texts: Vec<(String, String)>) {
 }
 
 /// Merges saved work into the store, and shows the page that lists it.
-fn add_work(items: Vec<Item>) {
+async fn add_work(items: Vec<Item>) {
     let is_only_progress = matches!(&items[..], [item] if item.id == Id::PROGRESS);
     let page = if is_only_progress { course::SLUG } else { work::SLUG };
-    let message = change_work(|store| store.add_file(items));
+    let message = add_file(items).await;
     ask_to_persist();
     open_anew(&format!("#/{page}"), None);
     confirm(&message);

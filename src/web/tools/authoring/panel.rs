@@ -33,7 +33,7 @@ pub fn SlidePanel() -> impl IntoView {
     };
     let cannot_undo = move || (!desk.with(Writing::can_undo)).then_some("true");
     view! {
-        <div class="writing" on:keydown=undo_by_key>
+        <div class="writing" data-no-draft="" on:keydown=undo_by_key>
             <div class="row">
                 <a class="go-on" href=lecture_fragment()>"← Back to my lecture"</a>
                 <button

@@ -288,18 +288,21 @@ fn ChoiceRow(
     };
     let mark = move || if right.get() == Some(index) { "✓ right" } else { "" };
     let number = index + 1;
+    let identity = |field: &str| desk.field_identity(&format!("{field} {number}"));
     let value = authoring::value_text(&choice);
     view! {
         <div class="choice">
             <input
                 class="text"
                 aria-label=format!("Answer {number}")
+                data-field=identity("answer")
                 value=choice.label
                 on:input=set_label
             />
             <input
                 class="text"
                 aria-label=format!("Answer {number} stands for")
+                data-field=identity("value")
                 aria-invalid=move || is_invalid.get().map(|flag| flag.to_string())
                 inputmode="decimal"
                 value=value
@@ -314,6 +317,7 @@ fn ChoiceRow(
             <input
                 class="text remark"
                 aria-label=format!("Reply to answer {number}")
+                data-field=identity("reply")
                 placeholder="Your reply to it, if any"
                 value=choice.remark
                 on:input=set_remark

@@ -108,6 +108,7 @@ pub fn SourceField(
     view! {
         <textarea
             class="mono"
+            data-no-draft=""
             rows=rows
             spellcheck="false"
             aria-label="Paste here"

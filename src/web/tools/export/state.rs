@@ -5,7 +5,7 @@ use super::range;
 use crate::export::file_name;
 use crate::learning::speaker_notes::link_for_students;
 use crate::web::dom::signal::State;
-use crate::web::dom::{browser, frame};
+use crate::web::dom::{browser, download, frame};
 use crate::web::state::{PageContext, PageState};
 use draw::theme::Theme;
 use leptos::prelude::*;
@@ -114,6 +114,6 @@ pub fn download_status(name: &str, is_saved: bool) -> String {
              own tab."
         )
     } else {
-        format!("{name} is saved.")
+        download::started(name)
     }
 }

@@ -2,17 +2,21 @@
 //! lecture editor's WebAssembly module, which also opens files.
 
 mod row;
+mod versions;
 
 use super::authoring::dropping::FileButton;
 use super::authoring::{self, Task};
 use crate::markup::top_bar::{MyWork, Slots, to_all_topics, to_practice};
 use crate::markup::{fragment, tag};
+use crate::state::explore::open_work::blank;
 use crate::web::dom::browser;
 use crate::web::dom::remount::Remount;
 use crate::web::loading::Lazy;
 use crate::web::state::work::{Durability, with_work};
 use crate::web::widgets::top_bar::{SearchMenu, TopBar};
 use crate::web::widgets::work::BackupButton;
+use crate::work::Store;
+use explainer::words::count;
 use leptos::prelude::*;
 use row::{ItemRow, Row};
 use wasm_split_helpers::{SplitLoaderError, wasm_split};
@@ -55,6 +59,7 @@ fn MyWorkPage() -> impl IntoView {
             <ul class="bare work-list" aria-label=TITLE>
                 <Remount on=rows children=list />
             </ul>
+            <LockedHomework />
             <p class="soft" hidden=move || !is_empty()>
                 "Nothing yet. Your lectures, sheets, designs, interviews, figures, homework and \
                  progress appear here as you make them."
@@ -62,6 +67,16 @@ fn MyWorkPage() -> impl IntoView {
             <Beginnings />
         </main>
     }
+}
+
+#[component]
+fn LockedHomework() -> impl IntoView {
+    let locked = Memo::new(|_| with_work(Store::locked_count));
+    let words = move || {
+        let what = count(locked.get(), "locked homework assignment");
+        format!("This browser has {what}. To go on with yours, open your teacher’s link.")
+    };
+    view! { <p class="locked-homework" hidden=move || locked.get() == 0 prop:textContent=words /> }
 }
 
 #[component]
@@ -86,10 +101,10 @@ fn Beginnings() -> impl IntoView {
             <button type="button" on:click=|_| authoring::request(Task::EditReadyLecture)>
                 "Start from the ready lecture"
             </button>
-            <a href="#/capacity">"Capacity sheet"</a>
-            <a href="#/latency">"Latency sheet"</a>
-            <a href="#/design">"Design"</a>
-            <a href="#/interview">"Interview"</a>
+            <a href=blank("capacity", "sheet")>"New capacity sheet"</a>
+            <a href=blank("latency", "path")>"New latency sheet"</a>
+            <a href=blank("design", "design")>"New design"</a>
+            <a href="#/interview">"New interview"</a>
         </div>
     }
 }

@@ -1,11 +1,12 @@
 //! One item in the list of the user's work, with the buttons that open, rename, copy and delete it.
 
+use super::versions::Versions;
 use crate::learning::writing::Writing;
 use crate::web::dom::browser;
 use crate::web::dom::owned::effect;
 use crate::web::dom::signal::State;
 use crate::web::loading::topics;
-use crate::web::state::work::{Durability, change_work};
+use crate::web::state::work::change_work;
 use crate::web::widgets::work::{date_of, delete, offer_undo, once_per_double_click, open};
 use crate::work::{Id, Item, Kind, Store};
 use explainer::words::{capitalised, count};
@@ -19,17 +20,19 @@ pub struct Row {
     title: String,
     /// Such as “Lecture · 8 slides · 4 Jan 2027, 14:05”.
     about: String,
-    /// Why the item could be lost.
-    risk: Option<&'static str>,
+    is_stored: bool,
+    /// The latest is first.
+    versions: Vec<Item>,
     can_be_renamed: bool,
 }
 
 impl Row {
     pub fn all(store: &Store) -> Vec<Row> {
-        store.all().iter().map(|item| Row::of(item, store)).collect()
+        let versions = store.versions();
+        store.all().iter().map(|item| Row::of(item, &versions, store)).collect()
     }
 
-    fn of(item: &Item, store: &Store) -> Row {
+    fn of(item: &Item, versions: &[Item], store: &Store) -> Row {
         let kind = item.id.kind;
         let mut facts = vec![capitalised(kind.noun())];
         let mut can_be_renamed = true;
@@ -48,14 +51,14 @@ impl Row {
         }
         facts.extend(date_of(item));
 
-        let risk = if !store.is_stored(item.id) {
-            Some("only in this tab")
-        } else if !item.is_in_file && Durability::current() != Durability::Persistent {
-            Some("not in a file yet")
-        } else {
-            None
-        };
-        Row { id: item.id, title: item.title(), about: facts.join(" · "), risk, can_be_renamed }
+        Row {
+            id: item.id,
+            title: item.title(),
+            about: facts.join(" · "),
+            is_stored: store.is_stored(item.id),
+            versions: versions.iter().filter(|version| version.id == item.id).cloned().collect(),
+            can_be_renamed,
+        }
     }
 }
 
@@ -66,7 +69,7 @@ fn topic_of(item: &Item) -> Option<&'static str> {
 
 #[component]
 pub fn ItemRow(row: Row) -> impl IntoView {
-    let Row { id, title, about, risk, can_be_renamed } = row;
+    let Row { id, title, about, is_stored, versions, can_be_renamed } = row;
     let is_renaming = State::new(false);
     let short_title = link::shorten(&title);
     let label = |verb: &str| format!("{verb} “{short_title}”");
@@ -87,7 +90,7 @@ pub fn ItemRow(row: Row) -> impl IntoView {
             </div>
             <button type="button" class="open" on:click=move |_| open(id)>
                 <b>{title}</b>
-                <small>{about} {risk.map(|risk| view! { " · " <em>{risk}</em> })}</small>
+                <small>{about} {(!is_stored).then(|| view! { " · " <em>"only in this tab"</em> })}</small>
             </button>
             <button
                 type="button"
@@ -113,6 +116,7 @@ pub fn ItemRow(row: Row) -> impl IntoView {
             >
                 "Delete"
             </button>
+            {(!versions.is_empty()).then(|| view! { <Versions versions /> })}
         </li>
     }
 }
@@ -146,11 +150,12 @@ fn RenameForm(id: Id, title: String, is_renaming: State<bool>) -> impl IntoView 
             cancel();
         }
     };
+    let label = format!("New name for “{}”", link::shorten(&title));
     view! {
         <form on:submit=rename on:keydown=cancel_by_key>
             <input
                 class="text"
-                aria-label="New name"
+                aria-label=label
                 autocomplete="off"
                 prop:value=title
                 node_ref=field

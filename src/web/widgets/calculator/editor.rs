@@ -7,9 +7,9 @@
 use super::own_lines::OwnLines;
 use crate::state::editor;
 use crate::web::dom::bind::{body, target_of};
-use crate::web::dom::browser;
 use crate::web::dom::owned::effect;
 use crate::web::dom::signal::State;
+use crate::web::dom::{browser, caret};
 use crate::web::state::{PageContext, use_page};
 use crate::web::widgets::keys::undo_direction;
 use explainer::player::HistoryDirection;
@@ -218,7 +218,7 @@ impl Editor {
         if draft != content.text {
             self.own_lines.note_change(&draft, &content.text);
             self.draft.set(content.text.clone());
-            field.set_value(&content.text);
+            caret::set_text(&field, &content.text);
         }
         self.content.set(Arc::new(content));
     }

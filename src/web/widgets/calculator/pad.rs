@@ -8,6 +8,8 @@ use super::names::{Autocomplete, LIST_ID, NameList};
 use super::roles::{self, RoleButtons};
 use super::rows::{self, Line};
 use crate::state::editor;
+use crate::web::dom::frame;
+use crate::web::dom::owned::Timer;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::rows::bind_rows;
 use crate::web::dom::signal::State;
@@ -96,6 +98,10 @@ pub fn Paper() -> impl IntoView {
     });
     bind_rows(lines_ref, lines, |line| view! { <rows::Row line /> });
     let names = Autocomplete::new();
+    // A new sheet is ready for typing.
+    if !frame::embedded() && untrack(|| editor.content().text.is_empty()) {
+        Timer::new().start(0, move || editor.focus());
+    }
     let typed = move |event: ev::Event| {
         editor.type_text(&event_target_value(&event));
         names.update(lines_ref);
@@ -109,6 +115,7 @@ pub fn Paper() -> impl IntoView {
     view! {
         <div
             class="pad-paper"
+            data-no-draft=""
             class:ranged=move || rows::has_wide_results(&editor.content())
             class:with-roles=move || editor.content().notes.iter().any(|note| !note.role.is_empty())
         >

@@ -5,8 +5,7 @@ use crate::state::editor;
 use crate::web::dom::owned::effect;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
-use crate::web::dom::{browser, frame};
-use crate::web::state::{PageState, Tab, use_page};
+use crate::web::state::{PageState, use_page};
 use crate::web::widgets::field::after_typing;
 use crate::web::widgets::slider::bind_word_slider;
 use explainer::Slider;
@@ -33,7 +32,6 @@ pub fn Sliders() -> impl IntoView {
             "Each number that you write into the sheet gets a slider here."
         </p>
         <Numbers sliders range=0..UNFOLDED />
-        {(!frame::embedded()).then(EmptySheetButton)}
         <CopyButtons />
         <MoreNumbers sliders />
     }
@@ -56,18 +54,6 @@ fn MoreNumbers(sliders: Memo<Vec<Slider>>) -> impl IntoView {
             </div>
         </details>
     }
-}
-
-/// Clears the text and opens the editor. Embedded figures, which may have no editor, leave it out.
-#[component]
-fn EmptySheetButton() -> impl IntoView {
-    let page = use_page();
-    let start = move |_| {
-        page.update(|state| _ = editor::set_text(state, ""));
-        page.layout.tab.set(Tab::Text);
-        browser::after_ms(0, || browser::focus(".pad-paper textarea"));
-    };
-    view! { <button type="button" class="linkish" on:click=start>"Start an empty sheet"</button> }
 }
 
 #[component]

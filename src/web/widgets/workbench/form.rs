@@ -2,13 +2,13 @@
 //! handles their events, and finds the command's key in the attribute `data-key`.
 
 use super::controls::{self, FormRow, PRINT, Refusal, SHARE};
-use super::options;
 use super::press::{self, Press};
+use super::{clock, options};
 use crate::web::dom::bind::target_of;
 use crate::web::dom::browser;
 use crate::web::dom::owned::{Timer, effect, keep, listen};
 use crate::web::dom::rows::bind_rows;
-use crate::web::dom::signal::{State, Trigger};
+use crate::web::dom::signal::State;
 use crate::web::state::{Dialog, PageContext, use_page};
 use crate::web::widgets::field::check_length;
 use explainer::form::{Command, Control, Form, Reveal};
@@ -26,6 +26,8 @@ const CLOCK_TICK_MS: u32 = 1_000;
 #[component]
 pub fn FormPanel() -> impl IntoView {
     let page = use_page();
+    listen(&window(), ev::pagehide, |_| clock::stop());
+    on_cleanup(clock::stop);
     let refusal = State::new(None);
     let revert = move |direction| {
         refusal.set(None);
@@ -80,14 +82,15 @@ pub fn Controls(refusal: State<Option<Refusal>>, pick: fn(Form) -> Vec<Control>)
             _ => (pick(form_of(page)), refusal.get()),
         }
     });
-    let tick = Trigger::new();
-    keep(Interval::new(CLOCK_TICK_MS, move || tick.notify()));
+    let now_s = State::new(clock::read(page));
+    keep(Interval::new(CLOCK_TICK_MS, move || _ = now_s.set(clock::read(page))));
     let rows = Memo::new(move |_| {
         let (controls, refusal) = shown.get();
         if controls.iter().any(|control| matches!(control, Control::Clock { .. })) {
-            tick.track();
+            // Subscribes to the clock's ticks.
+            now_s.get();
         }
-        controls::rows(controls, refusal, browser::clock_s())
+        controls::rows(controls, refusal, clock::read(page))
     });
     let rows_ref = NodeRef::new();
     bind_rows(rows_ref, rows, |row| view! { <FormRow row /> });
@@ -153,7 +156,7 @@ pub fn form_of(page: PageContext) -> Form {
 
 /// Carries out a command, and scrolls to its result.
 pub fn submit(page: PageContext, command: Command) -> Result<(), String> {
-    let command = Command { clock_s: browser::clock_s(), ..command };
+    let command = Command { clock_s: clock::read(page), ..command };
     if let Some(reveal) = page.try_update(|state| state.submit(command)).transpose()? {
         // Scrolling waits until the form shows the result. This is no `Timer`, because the command
         // may remove the component that has sent it, and its timers with it.

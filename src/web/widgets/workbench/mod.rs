@@ -5,6 +5,7 @@
 
 mod board;
 mod camera;
+mod clock;
 mod controls;
 mod form;
 mod options;

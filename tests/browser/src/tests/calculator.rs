@@ -161,9 +161,8 @@ fn mistakes_are_marked_and_kept(page: &mut Page) -> Result<()> {
 fn an_empty_sheet_is_one_press_away(page: &mut Page) -> Result<()> {
     page.open(POSTS)?;
     page.wait_for(FIELD)?;
-    page.wait_text(".sliders", "Start an empty sheet")?;
-    page.press(".sliders", "Start an empty sheet")?;
-    page.wait_until(&format!("document.querySelector('{FIELD}').value === ''"))?;
+    page.press(".question-head", "New sheet")?;
+    page.wait_until(&format!("document.querySelector('{FIELD}:focus')?.value === ''"))?;
     page.type_into(FIELD, "mine = 6 * 7")?;
     page.wait_text(ROWS, "42")?;
     page.assert_clean()

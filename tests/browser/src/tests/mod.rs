@@ -28,6 +28,7 @@ mod front;
 mod harness;
 mod host;
 mod kafka;
+mod keeping;
 mod keyboard;
 mod kits;
 mod known_numbers;
@@ -55,6 +56,7 @@ mod ring;
 mod run_marks;
 mod saved;
 mod second_press;
+mod shared_computer;
 mod slide_files;
 mod slides;
 mod smoke;
@@ -142,6 +144,8 @@ pub fn all() -> impl Iterator<Item = Test> {
         keyboard::tests,
         drags::tests,
         my_work::tests,
+        keeping::tests,
+        shared_computer::tests,
         offline::tests,
         deploys::tests,
         saved::tests,

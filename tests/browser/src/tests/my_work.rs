@@ -22,14 +22,15 @@ crate::tests::tests![
     the_single_file_asks_before_it_closes_on_an_unsaved_lecture,
 ];
 
-const HOMEWORK: &str = "#/homework?exercise=quorum/lost-disks,quorum/who-stores&seed=7";
-const HAND_IN: &str = include_str!("../../../samples/hand-in-format-1.txt");
+pub const HOMEWORK: &str = "#/homework?exercise=quorum/lost-disks,quorum/who-stores&seed=7";
+pub const HAND_IN: &str = include_str!("../../../samples/hand-in-format-1.txt");
 const PROGRESS: &str = include_str!("../../../samples/progress-format-2.txt");
-const SHEET: &str = "document.querySelector('.pad textarea')?.value";
-const ASKS_BEFORE_CLOSING: &str = "!dispatchEvent(new Event('beforeunload', { cancelable: true }))";
+pub const SHEET: &str = "document.querySelector('.pad textarea')?.value";
+pub const ASKS_BEFORE_CLOSING: &str =
+    "!dispatchEvent(new Event('beforeunload', { cancelable: true }))";
 
 /// Opens a fragment in a second tab and switches to it. Returns the first tab and the second.
-fn second_tab(page: &Page, fragment: &str) -> Result<(String, String)> {
+pub fn second_tab(page: &Page, fragment: &str) -> Result<(String, String)> {
     let first = page.window()?;
     let earlier = page.windows()?;
     page.run("window.other = open(arguments[0])", &[json!(page.url() + fragment)])?;
@@ -40,7 +41,7 @@ fn second_tab(page: &Page, fragment: &str) -> Result<(String, String)> {
     Ok((first, second))
 }
 
-fn close_second_tab(page: &Page, first: &str) -> Result<()> {
+pub fn close_second_tab(page: &Page, first: &str) -> Result<()> {
     page.switch(first)?;
     page.run("other.close()", &[]).map(drop)
 }
@@ -65,18 +66,18 @@ fn double_click(page: &Page, within: &str, says: &str) -> Result<()> {
     page.run(script, &[json!(within), json!(says)]).map(drop)
 }
 
-fn answer_field(number: u32) -> String {
+pub fn answer_field(number: u32) -> String {
     format!(".exam-task:nth-of-type({number}) input")
 }
 
-fn begin_as_ada(page: &Page) -> Result<()> {
+pub fn begin_as_ada(page: &Page) -> Result<()> {
     page.open(HOMEWORK)?;
     page.type_into(".exam-name input", "Ada\n")?;
     page.type_into(&answer_field(1), "1")?;
     page.wait_text(".exam-hand-in", "1 of 2 answered")
 }
 
-fn save_hand_in(page: &Page) -> Result<String> {
+pub fn save_hand_in(page: &Page) -> Result<String> {
     page.wait_text(".exam-hand-in", "2 of 2 answered")?;
     page.run(KEEP, &[])?;
     page.press(".exam-hand-in", "Save the file to hand in")?;
@@ -185,7 +186,7 @@ fn a_design_an_interview_and_a_figure_open_again(page: &mut Page) -> Result<()> 
     page.click("[data-key='design/add/cache']")?;
     page.wait_until(HAS_CACHE)?;
     page.open(BUSY)?;
-    page.press(".latest-work", "Busy")?;
+    page.press(".latest-work", "One busy server")?;
     page.wait_until(HAS_CACHE)?;
 
     page.open("#/interview")?;
@@ -200,12 +201,16 @@ fn a_design_an_interview_and_a_figure_open_again(page: &mut Page) -> Result<()> 
     page.type_into(figure_editor::CAPTION, "Our ring")?;
     page.run("sessionStorage.clear()", &[])?;
     page.open("#/work")?;
-    equal("my work", listed_titles(page)?, json!(["Our ring", "Chat", "Busy"]))?;
+    equal("my work", listed_titles(page)?, json!(["Our ring", "Chat", "One busy server"]))?;
     page.press(".work-list", "Our ring")?;
     page.type_into(figure_editor::CAPTION, " today")?;
     ensure!(figure_editor::code(page)?.contains("servers=7"), "the figure has another run");
     page.open("#/work")?;
-    equal("after an edit", listed_titles(page)?, json!(["Our ring today", "Chat", "Busy"]))?;
+    equal(
+        "after an edit",
+        listed_titles(page)?,
+        json!(["Our ring today", "Chat", "One busy server"]),
+    )?;
     page.assert_clean()
 }
 
@@ -239,19 +244,19 @@ fn an_earlier_releases_work_arrives_and_moves_to_another_browser(page: &mut Page
     page.run(store, &[stored])?;
     page.reload()?;
     equal("after the update", &listed_titles(page)?, &titles)?;
-    page.wait_text(".work-list", "not in a file yet")?;
     page.press("main", "Save my work as a file")?;
     let (name, _, bytes) = kept(page, 0)?;
-    page.wait_gone(".work-list em")?;
+    page.wait_text(".announced", "Homework is not in it")?;
 
     page.run("localStorage.clear(); sessionStorage.clear()", &[])?;
     page.open("#/lecture")?;
     drop_files(page, &[(&name, &String::from_utf8(bytes)?)])?;
-    page.wait_text(".announced", "Added 2 lectures, 1 sheet, 1 homework assignment and your")?;
-    equal("in another browser", &listed_titles(page)?, &titles)?;
+    page.wait_text(".announced", "Added 2 lectures, 1 sheet and your progress.")?;
+    let without_homework = json!(titles.as_array().context("no list")?[1..]);
+    equal("in another browser", listed_titles(page)?, without_homework)?;
     double_click(page, ".work-list", "Delete")?;
-    page.wait_text(".undoable", "Deleted “Quorums: Student 7”")?;
-    equal("items after a double click", page.count(".work-list li")?, 4)?;
+    page.wait_text(".undoable", "Deleted “Growing a cache”")?;
+    equal("items after a double click", page.count(".work-list li")?, 3)?;
     page.press(".work-list", "Größe")?;
     page.wait_until(&format!("{SHEET} === '# Größe\\ndisk = 3TB'"))?;
     page.assert_clean()
@@ -269,7 +274,7 @@ fn the_single_file_asks_before_it_closes_on_an_unsaved_lecture(page: &mut Page) 
     page.wait_text(".lecture-summary", "No slides yet")?;
     equal("a question before any change", page.eval(ASKS_BEFORE_CLOSING)?, json!(false))?;
     page.press(".add-slides", "A title slide")?;
-    page.wait_text(".lecture-summary", "not in a file yet")?;
+    page.wait_text(".lecture-summary", "not downloaded yet")?;
     equal("a question after a change", page.eval(ASKS_BEFORE_CLOSING)?, json!(true))?;
     page.run(KEEP, &[])?;
     page.click(".to-my-work")?;

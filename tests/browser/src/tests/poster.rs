@@ -39,7 +39,7 @@ pub fn save_poster(page: &Page, site: &str) -> Result<SavedPoster> {
     page.wait_until(&format!("document.querySelector('.editor-poster')?.{IS_SHOWN}"))?;
     page.press(".editor-foot", "Save the poster")?;
     let (name, _, bytes) = kept(page, 0)?;
-    page.wait_text(figure_editor::STATUS, &format!("Saved {name}"))?;
+    page.wait_text(figure_editor::STATUS, &format!("The download of {name}"))?;
     Ok(SavedPoster { name, svg: String::from_utf8(bytes)?, code: figure_editor::code(page)? })
 }
 

@@ -43,6 +43,11 @@ fn progress_of_format_1_is_kept_until_it_is_erased(page: &mut Page) -> Result<()
     page.wait_text("main", "You have finished 1 lesson.")?;
     page.press("main", "Erase")?;
     page.wait_text("main", "You have finished 0 lessons.")?;
-    equal("stored values", page.eval("localStorage.length")?, json!(0))?;
+    // Only the count of writes, by which tabs take turns, is left.
+    equal(
+        "stored keys",
+        page.eval("Object.keys(localStorage)")?,
+        json!(["moving-parts.writes.1"]),
+    )?;
     page.assert_clean()
 }

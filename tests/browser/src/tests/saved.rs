@@ -25,7 +25,7 @@ fn save(page: &Page, fragment: &str, content: &str) -> Result<(String, String, S
     page.press(".figure-editor", content)?;
     page.press(".editor-foot", "Save as a file")?;
     let (name, _, bytes) = kept(page, 0)?;
-    page.wait_text(figure_editor::STATUS, &format!("Saved {name}"))?;
+    page.wait_text(figure_editor::STATUS, &format!("The download of {name}"))?;
     let code = figure_editor::code(page)?;
     Ok((name, String::from_utf8(bytes)?, code))
 }

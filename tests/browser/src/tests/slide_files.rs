@@ -76,7 +76,7 @@ fn a_cancelled_powerpoint_file_is_not_saved_and_the_next_one_is(page: &mut Page)
     )?;
     page.wait_text(".slide-downloads [role=status]", "Cancelled")?;
     page.press(".slide-downloads", "PowerPoint")?;
-    page.wait_text(".slide-downloads [role=status]", "Saved as Two-slides.pptx")?;
+    page.wait_text(".slide-downloads [role=status]", "The download of Two-slides.pptx")?;
     let (_, _, bytes) = kept(page, 0)?;
     equal("saved files", page.eval("window.kept.length")?, json!(1))?;
     let mut file = zip::ZipArchive::new(Cursor::new(bytes))?;

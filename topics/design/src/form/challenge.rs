@@ -8,7 +8,15 @@ use crate::model::{
 };
 use crate::workbench::{Run, losses};
 use crate::world::World;
-use explainer::form::{Button, Cell, Control, TextStyle};
+use explainer::form::{Button, Cell, Control, Form, TextStyle};
+
+const PASSED: &str = "Passed: the design meets every goal of the task, within the budget.";
+
+/// Whether the form has the verdict that its design passes the challenge.
+pub fn passes(form: &Form) -> bool {
+    let is_verdict = |control: &Control| matches!(control, Control::Text(words) if words.text.starts_with(PASSED));
+    form.controls.iter().any(is_verdict)
+}
 
 /// Amends `status`, which describes only the run that is playing, with the verdict on all the runs
 /// that the challenge needs. `verdict` is `None` while it is being computed.
@@ -40,8 +48,7 @@ pub fn add_verdict(
 }
 
 fn passed(verdict: &Verdict) -> Control {
-    let mut text =
-        "Passed: the design meets every goal of the task, within the budget.".to_string();
+    let mut text = PASSED.to_string();
     let figures = verdict.runs.iter().map(|run| &run.figures);
     let worst = figures.max_by_key(|figures| (figures.lost, figures.errors));
     if let Some(harm) = worst.and_then(losses) {

@@ -20,6 +20,8 @@ use explainer::{View, Workbench};
 use sim::SECOND;
 use trials::Trials;
 
+pub use challenge::passes;
+
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Page {
     Task,

@@ -60,7 +60,7 @@ pub fn DownloadMenu() -> impl IntoView {
     let source = move || Source::Markdown(desk.with_untracked(|writing| writing.text().into()));
     let save = move |_| {
         if desk.with_untracked(|writing| save_markdown(writing.title(), writing.text())) {
-            desk.note_in_file();
+            desk.note_download();
         }
     };
     let without_notes = move || desk.with(|writing| speaker_notes::removed_from(writing.text()));

@@ -12,9 +12,9 @@ use super::checker::Checker;
 use super::desk::use_desk;
 use super::mistakes::Mistakes;
 use super::panel::undo_by_key;
-use crate::web::dom::browser;
 use crate::web::dom::owned::{effect, listen};
 use crate::web::dom::remount::Remount;
+use crate::web::dom::{browser, caret};
 use crate::web::state::work::Durability;
 use explainer::words::count;
 use grid::Grid;
@@ -36,7 +36,7 @@ pub fn LecturePage() -> impl IntoView {
     listen(&window(), ev::keydown, undo_by_key);
     view! {
         <LectureBar />
-        <main class="lecture">
+        <main class="lecture" data-no-draft="">
             <div class="lecture-head">
                 <div>
                     <h1
@@ -74,7 +74,7 @@ fn TitleField() -> impl IntoView {
             .with(|writing| writing.draft().map(|draft| draft.title.clone()).unwrap_or_default());
         // The stored title is trimmed. Writing it back would drop a space that was just typed.
         if let Some(field) = field.get().filter(|field| field.value().trim() != title) {
-            field.set_value(&title);
+            caret::set_text(&field, &title);
         }
     });
     view! {
@@ -138,7 +138,7 @@ fn Markdown() -> impl IntoView {
         desk.with(|writing| {
             // Writing back what the author has just typed would disturb the field's own Undo.
             if area.value() != writing.text() {
-                area.set_value(writing.text());
+                caret::set_text(&area, writing.text());
             }
             if writing.draft().is_err() {
                 details.set_open(true);

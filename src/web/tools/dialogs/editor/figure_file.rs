@@ -1,5 +1,6 @@
 //! The download size of an embedded figure, and saving a figure as one self-contained HTML file.
 
+use crate::web::dom::download;
 use crate::web::dom::{browser, hosting, site};
 use crate::web::loading;
 use crate::web::state::PageContext;
@@ -61,7 +62,7 @@ pub async fn save(
     match hosting::figure_file(&figure).await {
         Some(file) if browser::save(&name, "text/html", &file) => {
             let kilobytes = sim::decimal::grouped(file.len().div_ceil(1_000) as i64);
-            format!("Saved {name}, {kilobytes} KB.")
+            download::started(&format!("{name} ({kilobytes} KB)"))
         }
         Some(_) => "The browser did not allow the download.".into(),
         None => hosting::recover().await.into(),

@@ -9,6 +9,7 @@ use super::state::{Editor, debounced_signal, use_editor};
 use crate::export::destinations::Form;
 use crate::export::draft::{Content, Draft, SavedPoster, Size};
 use crate::export::placeholder::{self, Placeholder};
+use crate::web::dom::download;
 use crate::web::dom::owned::{Tasks, effect};
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
@@ -194,7 +195,7 @@ impl Editor {
             return;
         }
         self.edit(&|draft| draft.poster = Some(SavedPoster { file: file.clone(), version }));
-        self.status.set(format!("Saved {file}. Now copy the code."));
+        self.status.set(download::started(&file) + " Now copy the code.");
         self.poster.drawn.set(None);
     }
 }
