@@ -342,3 +342,46 @@ fn every_article_has_an_opening_controls_tasks_and_a_recap() {
         );
     }
 }
+
+/// An article has no place to name a limit of the simulator, so no figure may reach one.
+#[test]
+fn no_control_of_a_built_in_step_reaches_a_limit_of_the_simulator() {
+    use teaching::lesson::Input;
+    let mut reached = Vec::new();
+    for entry in ["hash-ring", "quorum", "kafka", "cache"]
+        .map(|slug| moving_parts::explainers::find(slug).unwrap())
+    {
+        for lesson in teaching::lessons_of(entry) {
+            for step in lesson.steps.iter().filter(|step| step.has_run()) {
+                let start = step.attempt();
+                let schema = (entry.open)(&start.link_at(0)).0.schema();
+                let mut attempts = vec![start.clone()];
+                for control in step.controls.iter() {
+                    let (spec, values) = match control.input(schema).unwrap() {
+                        Input::Slider { spec, .. } => {
+                            (spec, <[i64; 2]>::from(spec.range()).to_vec())
+                        }
+                        Input::Choice { spec, options, .. }
+                        | Input::Toggle { spec, options, .. } => {
+                            (spec, options.iter().map(|(value, _)| *value).collect())
+                        }
+                        _ => continue,
+                    };
+                    for value in values {
+                        let mut attempt = start.clone();
+                        attempt.set(spec.key, &spec.write(value));
+                        attempts.push(attempt);
+                    }
+                }
+                for attempt in attempts {
+                    let link = link::Link { actions: Vec::new(), ..attempt.link_at(0) };
+                    let limits = (entry.open)(&link).0.simulator_limits();
+                    reached.extend(
+                        limits.first().map(|limit| format!("{}: {limit}", link::write(&link))),
+                    );
+                }
+            }
+        }
+    }
+    assert_eq!(reached, [""; 0]);
+}

@@ -23,6 +23,7 @@ pub mod zip;
 pub use pictures::Shown;
 
 use crate::state::own_figure::picture_height;
+use crate::state::readouts::limits_of;
 use draw::scene::{Anchor, Face, Layer, Scene, Shape, Token, text_width};
 use draw::sheet::Sheet;
 use explainer::{Parts, Player};
@@ -126,8 +127,8 @@ fn initial_scale(width_px: f32, height_px: Option<f32>) -> f32 {
     height_px.map_or(by_width, |height_px| by_width.min(height_px / default_height)).max(1.0)
 }
 
-/// From top to bottom: the runs' pictures; a figure's numbers, chart and caption; and the caption
-/// from the options. The pictures are centred in the height that the rest leaves.
+/// From top to bottom: the runs' pictures; a figure's numbers and chart; the simulator's limits; a
+/// figure's caption; and the caption from the options. The pictures are centred in the height that the rest leaves.
 fn content(
     runs: &mut [NamedRun],
     options: &PictureOptions,
@@ -143,8 +144,10 @@ fn content(
         if chart_beside.is_none() {
             below.extend(figure.chart_scene(run.player, width, None));
         }
-        below.push(figure.caption_scene(width));
     }
+    let limits = limits_of(runs.iter().map(|run| &*run.player as _));
+    below.extend(figure::limits_scene(&limits, width));
+    below.extend(figure.map(|figure| figure.caption_scene(width)));
     if !options.caption.is_empty() {
         let height = options.caption.len() as f32 * LINE + MARGIN;
         below.push(text_scene(width, height, &options.caption));

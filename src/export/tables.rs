@@ -135,6 +135,8 @@ fn readouts(runs: &Runs, figure: Option<&Description>) -> Table {
             let unit = if readout.value.is_some() { readout.unit } else { "" };
             cells([&now, "figure", readout.key, &value, unit, &readout.label, ""])
         });
+        let limit = |limit: String| cells([&now, "limit", "", "", "", &limit, ""]);
+        let limits = player.simulator_limits().into_iter().map(limit);
         let checks = player.checks().into_iter().map(|check| {
             let (value, since) = match check.verdict {
                 Verdict::Holds if player.pending_reason(&check).is_some() => {
@@ -145,7 +147,7 @@ fn readouts(runs: &Runs, figure: Option<&Description>) -> Table {
             };
             cells([&now, "check", check.key, value, "", check.claim, &since])
         });
-        shown.chain(readouts).chain(checks).collect()
+        shown.chain(readouts).chain(checks).chain(limits).collect()
     })
 }
 

@@ -8,7 +8,7 @@ use sim::time;
 use std::io::{self, Write};
 use teaching::{Step, handout, lesson::archive};
 
-/// Prints any errors in the fragment, and for each run its caveats, its events, and its final checks
+/// Prints any errors in the fragment, and for each run its warnings, its events, and its final checks
 /// and readouts. Fails after that if the fragment has errors.
 pub fn print(fragment: &str) -> io::Result<()> {
     let (link, mut complaints) = links::parse(fragment);
@@ -47,6 +47,9 @@ pub fn print(fragment: &str) -> io::Result<()> {
 }
 
 fn print_run(player: &mut dyn Player) {
+    for limit in player.simulator_limits() {
+        print_line!("Limit: {limit}");
+    }
     for caveat in player.caveats() {
         print_line!("Note: {caveat}");
     }

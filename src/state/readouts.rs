@@ -2,7 +2,7 @@
 //! effect, so a number that is still changing comes with its final value.
 
 use super::PageState;
-use explainer::{Entry, KeyResult, Player};
+use explainer::{Entry, KeyResult, PlainPlayer, Player};
 use teaching::figure::readouts::{self, Reading};
 use teaching::{Step, handout};
 
@@ -29,6 +29,17 @@ impl ShownResult {
         let unit = if at_end.unit == self.now.unit { "" } else { at_end.unit };
         format!("in the end {}{} {unit}", before_arrow(at_end), at_end.value)
     }
+}
+
+/// The simulator's limits that any of these runs exceeds. A result must not be shown without them.
+pub fn limits_of<'a>(runs: impl Iterator<Item = &'a dyn PlainPlayer>) -> Vec<String> {
+    let mut limits = Vec::new();
+    for limit in runs.flat_map(|run| run.simulator_limits()) {
+        if !limits.contains(&limit) {
+            limits.push(limit);
+        }
+    }
+    limits
 }
 
 /// The text `12 → ` for a reading that is compared with an earlier value of 12; else nothing.

@@ -14,7 +14,7 @@ mod texts;
 use super::Shown;
 use crate::state::own_figure::{self, Times};
 use crate::state::readouts::AuthorsResult;
-use draw::scene::Scene;
+use draw::scene::{Layer, Scene};
 use explainer::{Parts, PlainPlayer, Player};
 use questions::{Job, Plan, Scale};
 use teaching::figure::Figure;
@@ -28,6 +28,18 @@ const MARGIN: f32 = 24.0;
 /// the same width, a file's picture has the same layout as the live one.
 pub fn picture_margin(width: f32) -> f32 {
     if width > 560.0 { 13.0 } else { 1.0 }
+}
+
+/// The simulator's limits as a paragraph below any exported picture. `None` if there are none.
+pub(super) fn limits_scene(limits: &[String], width: f32) -> Option<Scene> {
+    const PADDING: f32 = 6.0;
+    if limits.is_empty() {
+        return None;
+    }
+    let mut live = Layer::default();
+    let room = width - 2.0 * MARGIN;
+    let bottom = texts::SOFT.paragraph(&mut live, &limits.join(" "), (MARGIN, PADDING), room);
+    Some(Scene { width, height: bottom + PADDING, live, ..Scene::default() })
 }
 
 pub struct Description {

@@ -5,7 +5,7 @@ use crate::explainers::REGISTRY;
 use crate::export::animated::{self, Plays, tests::assert_shows};
 use crate::export::film::{VideoSegment, shots};
 use crate::export::tables::Tables;
-use crate::export::{NamedRun, PictureOptions, sheet};
+use crate::export::{NamedRun, PictureOptions, Subject, sheet};
 use crate::markup::question_chart::{curves, heading};
 use crate::state::readouts::shown_results;
 use crate::state::tests::open;
@@ -202,6 +202,24 @@ fn every_file_has_the_parts_and_numbers_of_the_live_figure() {
             assert!(bottom * sheet.scale <= sheet.height as f32 + 1.0, "{fragment} is cut off");
         }
     }
+}
+
+#[test]
+fn pictures_and_tables_name_a_limit_of_the_simulator() {
+    let state = open("#/cache?keys=50000&t=0.1");
+    let mut run = state.runs.copies().remove(0);
+    let limit = run.simulator_limits().remove(0);
+    let of_page = Subject::Pictures { shown: Shown::Stage, parts: state.parts(), room: 400.0 };
+    let of_figure = Subject::Figure(Rc::new(Describing::begin(&*run).finish()));
+    for subject in [of_page, of_figure] {
+        let options =
+            PictureOptions { subject, width: 360, height: None, caption: Vec::new(), plain: false };
+        let written: String =
+            drawn(&mut *run, &options).parts.iter().flat_map(|part| texts(&part.scene)).collect();
+        assert!(without_spaces(&written).contains(&without_spaces(&limit)), "{written}");
+    }
+    let readouts = Tables::of_runs(&[("", &*run)]).readouts;
+    assert!(readouts.rows.iter().any(|row| row[1] == "limit" && row[5] == limit));
 }
 
 #[test]

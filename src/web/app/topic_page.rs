@@ -22,7 +22,7 @@ use crate::web::tools::authoring::{self, Task};
 use crate::web::tools::dialogs::Dialogs;
 use crate::web::widgets::authorship::AuthorshipNotice;
 use crate::web::widgets::keys;
-use crate::web::widgets::notes::{EarlierModel, Notes};
+use crate::web::widgets::notes::{EarlierModel, Notes, SimulatorLimits};
 use crate::web::widgets::open_work::SavedWork;
 use crate::web::widgets::step::LessonScreen;
 use crate::web::widgets::top_bar::{all_topics, bind_topic_bar, listed};
@@ -78,6 +78,11 @@ fn ReadersScreen() -> impl IntoView {
         <Notes />
         <AuthorshipNotice />
         <EarlierModel />
+        <div class="contents">
+            <Show when=move || is_in_lesson.get()>
+                <SimulatorLimits />
+            </Show>
+        </div>
         <SavedWork />
         <main class:compared=move || page.is_comparing()>
             <Remount on=is_in_lesson children=screen />

@@ -1,5 +1,6 @@
 //! Messages about the reader's input and link.
 
+use crate::state::readouts::limits_of;
 use crate::web::dom::remount::Remount;
 use crate::web::state::use_page;
 use leptos::prelude::*;
@@ -69,6 +70,21 @@ fn Message(complaint: Complaint) -> impl IntoView {
     let Complaint { part, why } = complaint;
     let end = if why.ends_with(['.', '?', '!']) { "" } else { "." };
     view! { <p><b>{part}</b> {format!(": {why}{end}")}</p> }
+}
+
+/// Says which of the simulator's own limits touch the results of the page's runs. Explore has that
+/// among its `Caveats`.
+#[component]
+pub fn SimulatorLimits() -> impl IntoView {
+    let text = use_page().input_memo(|state| limits_of(state.runs.iter()).join(" "));
+    view! {
+        <p
+            class="earlier-model simulator-limits"
+            role="status"
+            hidden=move || text.with(String::is_empty)
+            prop:textContent=text
+        />
+    }
 }
 
 /// The quiet line above a run whose link was made with another revision of the model.

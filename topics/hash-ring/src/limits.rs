@@ -55,7 +55,7 @@ fn unmeasured_text() -> String {
 
 impl Settings {
     /// The limits that these settings exceed, at the start or with their resize.
-    pub(super) fn limit_caveats(&self) -> Vec<(Setting, String)> {
+    pub(super) fn exceeded_limits(&self) -> Vec<(Setting, String)> {
         let mut caveats = Vec::new();
         let target = self.resize_target as usize;
         if target > 0 && target.abs_diff(self.servers) > MOST_STEPS {

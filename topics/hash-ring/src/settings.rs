@@ -259,11 +259,11 @@ impl SettingRules for Settings {
     }
 
     fn caveats(&self) -> Vec<(Setting, String)> {
-        let mut caveats = self.limit_caveats();
-        if self.allocates_tokens() {
-            caveats.extend(self.allocator_caveats());
-        }
-        caveats
+        if self.allocates_tokens() { self.allocator_caveats() } else { Vec::new() }
+    }
+
+    fn simulator_limits(&self) -> Vec<(Setting, String)> {
+        self.exceeded_limits()
     }
 
     fn real_defaults(&self) -> RealDefaults {

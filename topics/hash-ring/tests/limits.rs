@@ -46,9 +46,9 @@ fn rendezvous_hashing_says_that_it_leaves_out_keys() {
     let run = |keys| format!("placement=rendezvous&names=shop&servers=1000&keys={keys}");
     assert_agree(&(run(4_000) + "&do=1s:crash(9)"), &(run(4_001) + "&do=1s:crash(9)"), 0.0);
 
-    assert_eq!(open(&run(4_000)).caveats(), [""; 0]);
+    assert_eq!(open(&run(4_000)).simulator_limits(), [""; 0]);
     let beyond = open(&run(4_001));
-    let caveats = beyond.caveats();
+    let caveats = beyond.simulator_limits();
     assert!(caveats[0].contains("the simulator uses only the first 4,000 keys"), "{caveats:?}");
     assert!(beyond.events()[0].text.ends_with(&caveats[0]));
 }
@@ -108,8 +108,8 @@ fn above_100_000_tokens_bytes_are_estimated_and_marked() {
         assert!((0.85..1.15).contains(&ratio), "{key}: {ratio}");
     }
 
-    assert_eq!(exact.caveats(), [""; 0]);
-    let caveats = estimated.caveats();
+    assert_eq!(exact.simulator_limits(), [""; 0]);
+    let caveats = estimated.simulator_limits();
     assert!(caveats[0].contains("the simulator estimates bytes"), "{caveats:?}");
     assert!(estimated.events()[0].text.ends_with(&caveats[0]));
 }
@@ -118,7 +118,10 @@ fn above_100_000_tokens_bytes_are_estimated_and_marked() {
 fn random_tokens_in_place_of_allocated_ones_are_named() {
     let run = |rest| format!("placement=cassandra&allocation=allocated&vnodes=200&{rest}");
     let has_caveat = |rest| {
-        open(&run(rest)).caveats().iter().any(|text| text.contains("allocates only 3,200 tokens"))
+        open(&run(rest))
+            .simulator_limits()
+            .iter()
+            .any(|text| text.contains("allocates only 3,200 tokens"))
     };
     assert!(!has_caveat("servers=15") && has_caveat("servers=16"));
     assert!(has_caveat("servers=4&target=17"));

@@ -47,8 +47,8 @@ fn each_limit_that_touches_results_is_named_as_the_simulators() {
         (load(5_000, 2_000), load(5_000, 2_001), "after 2,000 ms"),
         (cluster(9), cluster(10), "9 counters"),
     ] {
-        assert!(within.caveats().is_empty(), "{words}");
-        let caveats = beyond.caveats();
+        assert!(within.simulator_limits().is_empty(), "{words}");
+        let caveats = beyond.simulator_limits();
         let is_named = |why: &String| why.contains("The simulator") && why.contains(words);
         assert!(caveats.iter().any(|(_, why)| is_named(why)), "{words}");
     }

@@ -395,7 +395,7 @@ fn look_at_everything(player: &mut dyn Player, random: &mut Stream) {
         player.charts(),
         player.describe(),
         player.table(),
-        player.caveats(),
+        [player.simulator_limits(), player.caveats()].concat(),
         player.still_until(),
     );
     if let Some(subject) = lit {

@@ -8,7 +8,7 @@ use crate::web::dom::owned::{Timer, listen};
 use crate::web::dom::signal::State;
 use crate::web::state::SPEEDS;
 use crate::web::widgets::authorship::AuthorshipNotice;
-use crate::web::widgets::notes::EarlierModel;
+use crate::web::widgets::notes::{EarlierModel, SimulatorLimits};
 use leptos::ev;
 use leptos::html::Div;
 use leptos::prelude::*;
@@ -126,6 +126,7 @@ pub fn Bar(
             <p class="byline" prop:textContent=byline />
             <AuthorshipNotice />
             <EarlierModel />
+            <SimulatorLimits />
         </div>
     }
 }

@@ -21,7 +21,7 @@ use crate::web::widgets::calculator::CalculatorEditor;
 use crate::web::widgets::card::RunCard;
 use crate::web::widgets::charts::Charts;
 use crate::web::widgets::keys;
-use crate::web::widgets::notes::{EarlierModel, Notes};
+use crate::web::widgets::notes::{EarlierModel, Notes, SimulatorLimits};
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use link::frame::Show;
@@ -42,6 +42,8 @@ pub fn Figure() -> impl IntoView {
         <main class="figure-page" node_ref=main>
             <AuthorshipNotice />
             <EarlierModel />
+            // The settings have them among their caveats.
+            {(!shows(Show::SETTINGS)).then(SimulatorLimits)}
             <LessonOrRun />
             {panel(Show::FIGURES, Part::Readouts)}
             {panel(Show::SETTINGS, Part::Settings)}

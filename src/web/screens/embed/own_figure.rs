@@ -20,7 +20,7 @@ use crate::web::state::{PageContext, use_page};
 use crate::web::widgets::authorship::AuthorshipNotice;
 use crate::web::widgets::caption::Announcer;
 use crate::web::widgets::computing::Computing;
-use crate::web::widgets::notes::{EarlierModel, Notes};
+use crate::web::widgets::notes::{EarlierModel, Notes, SimulatorLimits};
 use crate::web::widgets::question_chart::FigureChart;
 use crate::web::widgets::run_marks::MarkAnnouncer;
 use crate::web::widgets::stage::StepPicture;
@@ -63,6 +63,7 @@ pub fn OwnFigure() -> impl IntoView {
         <main class="figure-page" data-alone=is_alone node_ref=main>
             <AuthorshipNotice />
             <EarlierModel />
+            <SimulatorLimits />
             <figure class="card stage-card own-figure" aria-label=name>
                 <Computing />
                 <div class="pictures">

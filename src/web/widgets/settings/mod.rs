@@ -134,7 +134,8 @@ pub fn Caveats() -> impl IntoView {
 }
 
 fn caveats_of(player: &dyn Player) -> Vec<String> {
-    let mut caveats = player.caveats();
+    let mut caveats = player.simulator_limits();
+    caveats.extend(player.caveats());
     match player.skipped_actions() {
         0 => {}
         1 => caveats.push("1 earlier action does not fit these settings, and is skipped.".into()),

@@ -127,7 +127,7 @@ impl Settings {
             let limit = number(limit);
             format!(
                 "The simulator runs only {limit} {what}, so all results are for that number. The \
-                 steady state has no such limit"
+                 steady state has no such limit."
             )
         };
         if simulated.keys < self.keys {
@@ -147,11 +147,15 @@ impl Settings {
             };
             let why = format!(
                 "The simulator ends the workload after {lasts}, at its limit {limit}. All \
-                 results cover only that time, and a later fault meets no traffic"
+                 results cover only that time, and a later fault meets no traffic."
             );
             caveats.push((Setting::Duration, why));
         }
+    }
+
+    fn add_caveat_about_ttl(&self, caveats: &mut Vec<(Setting, String)>) {
         if self.is_short_for_ttl() {
+            let lasts = wording::rounded_time(self.workload_length() as f64);
             let ttl = wording::rounded_time(self.ttl.micros() as f64);
             let why = format!(
                 "The workload lasts {lasts}, too short to show what a time to live of {ttl} does. \
@@ -169,7 +173,7 @@ impl Settings {
             let delay = wording::rounded_time(shortest_retry as f64);
             let why = format!(
                 "While the database has a queue, the simulator flushes only every {delay}. That \
-                 changes the numbers of flushes, refused operations and lost writes"
+                 changes the numbers of flushes, refused operations and lost writes."
             );
             caveats.push((Setting::WriteBackDelay, why));
         }
@@ -177,7 +181,7 @@ impl Settings {
         let is_tiny_lfu = self.has_cache() && self.eviction == Eviction::TinyLfu;
         if is_tiny_lfu && self.node_capacity() > LARGEST_ADAPTIVE_CAPACITY {
             let why = "Above 4,096 bytes, the simulator does not adapt W-TinyLFU’s window, so the \
-                       hit ratio can differ from Caffeine’s by several points";
+                       hit ratio can differ from Caffeine’s by several points.";
             caveats.push((Setting::Capacity, why.into()));
         }
     }
@@ -324,11 +328,19 @@ impl SettingRules for Settings {
     fn caveats(&self) -> Vec<(Setting, String)> {
         let mut caveats = Vec::new();
         if !self.is_steady {
-            self.add_caveats_about_size(&mut caveats);
-            self.add_caveats_about_shortcuts(&mut caveats);
+            self.add_caveat_about_ttl(&mut caveats);
             self.add_caveats_about_strategies(&mut caveats);
         }
         caveats
+    }
+
+    fn simulator_limits(&self) -> Vec<(Setting, String)> {
+        let mut limits = Vec::new();
+        if !self.is_steady {
+            self.add_caveats_about_size(&mut limits);
+            self.add_caveats_about_shortcuts(&mut limits);
+        }
+        limits
     }
 
     /// Most values suit a small service whose cache and database share a data centre; a product

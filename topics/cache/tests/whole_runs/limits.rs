@@ -6,7 +6,7 @@ use explainer::SettingRules;
 use sim::SECOND;
 
 fn caveat_about(query: &str, setting: Setting) -> Option<String> {
-    let caveats = parse_query(query).0.caveats();
+    let caveats = parse_query(query).0.simulator_limits();
     caveats.into_iter().find(|(about, _)| *about == setting).map(|(_, why)| why)
 }
 

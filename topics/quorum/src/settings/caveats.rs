@@ -11,17 +11,29 @@ use sim::MS;
 const USUAL_REPLICAS_PER_DC: usize = 3;
 
 pub fn caveats(settings: &Settings) -> Vec<(Setting, String)> {
-    let candidates = [
+    let candidates = vec![
         (Setting::Replicas, more_replicas_than_nodes(settings)),
         (Setting::Nodes, nodes_were_added(settings)),
-        (Setting::ConflictResolution, few_coordinators(settings)),
         (Setting::WriteQuorum, quorum_above_n(settings, "write", settings.write_quorum)),
         (Setting::ReadQuorum, quorum_above_n(settings, "read", settings.read_quorum)),
         (Setting::Replicas, few_replicas_per_dc(settings)),
         (Setting::Timeout, short_timeout(settings)),
+    ];
+    those_that_matter(settings, candidates)
+}
+
+pub fn simulator_limits(settings: &Settings) -> Vec<(Setting, String)> {
+    let candidates = vec![
+        (Setting::ConflictResolution, few_coordinators(settings)),
         (Setting::LoadDuration, shortened_load(settings)),
     ];
+    those_that_matter(settings, candidates)
+}
 
+fn those_that_matter(
+    settings: &Settings,
+    candidates: Vec<(Setting, Option<String>)>,
+) -> Vec<(Setting, String)> {
     let mut caveats = Vec::new();
     for (setting, warning) in candidates {
         if let Some(warning) = warning

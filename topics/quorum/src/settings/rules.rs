@@ -83,6 +83,10 @@ impl SettingRules for Settings {
         caveats::caveats(self)
     }
 
+    fn simulator_limits(&self) -> Vec<(Setting, String)> {
+        caveats::simulator_limits(self)
+    }
+
     /// Stores with vector clocks work like Riak, and the others like Cassandra. No product is
     /// named, because neither has fixed times for failure detection and speculative retries.
     fn real_defaults(&self) -> RealDefaults {

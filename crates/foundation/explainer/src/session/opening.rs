@@ -157,7 +157,7 @@ fn read_parameters<E: Explainer>(
         }
     }
 
-    for (setting, caveat) in settings.caveats() {
+    for (setting, caveat) in settings.simulator_limits().into_iter().chain(settings.caveats()) {
         add_caveat_to_complaint(complaints, link, E::Settings::SCHEMA, setting.key(), &caveat);
     }
     settings

@@ -308,6 +308,17 @@ mod tests {
     const RATIO: SettingSpec = measuring(Measure::Ratio, spec("Reads for each write", 1_000, ""));
 
     #[test]
+    fn one_of_a_unit_is_singular_and_can_be_typed() {
+        for (unit, one) in
+            [("days", "1 day"), ("records", "1 record"), ("ms", "1 ms"), ("kbit/s", "1 kbit/s")]
+        {
+            let spec = spec("Size", 10, unit);
+            assert_eq!((spec.show(1), spec.show(2)), (one.into(), format!("2 {unit}")));
+            assert_eq!(spec.read(one), Ok(1));
+        }
+    }
+
+    #[test]
     fn fields_and_links_take_units_magnitudes_and_nouns() {
         // Each setting has several spellings of one value, with `|` between them.
         for (spec, texts, value) in [

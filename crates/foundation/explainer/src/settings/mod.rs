@@ -110,6 +110,11 @@ pub trait SettingRules: SettingsSchema {
     fn caveats(&self) -> Vec<(Self::Setting, String)> {
         Vec::new()
     }
+    /// The simulator's own limits that these settings exceed. Each sentence names the limit as the
+    /// simulator's, and says which results it touches. Every output of the run carries them.
+    fn simulator_limits(&self) -> Vec<(Self::Setting, String)> {
+        Vec::new()
+    }
     /// The defaults of the real system that these settings model. Explore lists the settings that
     /// differ from them.
     fn real_defaults(&self) -> RealDefaults {
@@ -229,11 +234,18 @@ impl SettingSpec {
         }
     }
 
-    /// “300 ms”, but “25%” and “30/s”.
+    /// “300 ms”, but “25%”, “30/s” and “1 day”.
     fn with_unit(&self, number: &str) -> String {
         let unit = self.unit();
         let space = if unit.starts_with(char::is_alphabetic) { " " } else { "" };
-        format!("{number}{space}{unit}")
+        let (first_word, rest) = unit.split_at(unit.find(' ').unwrap_or(unit.len()));
+        // Symbols such as `ms` and `kbit/s` are no plurals.
+        let is_noun =
+            first_word.len() > "ms".len() && first_word.chars().all(|it| it.is_ascii_lowercase());
+        match first_word.strip_suffix('s') {
+            Some(singular) if is_noun && number == "1" => format!("1 {singular}{rest}"),
+            _ => format!("{number}{space}{unit}"),
+        }
     }
 }
 

@@ -24,6 +24,8 @@ pub trait SettingsAccess {
     fn is_setting_overridden(&self, index: usize) -> bool;
     /// Explains surprising effects that the current settings have on each other.
     fn caveats(&self) -> Vec<String>;
+    /// See `SettingRules::simulator_limits`.
+    fn simulator_limits(&self) -> Vec<String>;
     fn seed(&self) -> u64;
     /// Why the URL parameter `key=value` would be rejected. `None` if it is valid.
     fn parameter_error(&self, key: &str, value: &str) -> Option<String>;

@@ -39,6 +39,10 @@ impl<E: Explainer> SettingsAccess for Session<E> {
         self.settings.caveats().into_iter().map(|(_, why)| why).collect()
     }
 
+    fn simulator_limits(&self) -> Vec<String> {
+        self.settings.simulator_limits().into_iter().map(|(_, why)| why).collect()
+    }
+
     fn seed(&self) -> u64 {
         self.seed
     }
