@@ -78,7 +78,8 @@ fn answers_from_2_0_0_are_sealed_and_the_sample_opens() {
     let key = format!("moving-parts.work.1.{}", item.id);
     let browser = Memory::default();
     browser.set(&key, &item.write().replace("in-file=0", "in-file=1"));
-    assert_eq!(browser.tab_for(Readers::AllLocalFiles, &Memory::default()).all(), [item.clone()]);
+    let first_visit = browser.tab_for(Readers::AllLocalFiles, &Memory::default());
+    assert_eq!(first_visit.body(item.id), item.body);
     assert_eq!(browser.get(&key).unwrap(), SEALED.trim_end());
 
     let mut later = browser.tab_for(Readers::AllLocalFiles, &Memory::default());

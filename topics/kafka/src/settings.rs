@@ -392,4 +392,8 @@ impl SettingRules for Settings {
         caveats.extend(self.timeout_caveats());
         caveats
     }
+
+    fn simulator_limits(&self) -> Vec<(Setting, String)> {
+        self.exceeded_limits()
+    }
 }

@@ -118,7 +118,12 @@ fn idle_consumers_add_no_capacity() {
 fn too_many_partitions_are_cut_with_a_warning() {
     let run = world(&[("topics", "50"), ("partitions", "100")], &[], 0.0);
     assert_eq!((run.cluster().topics.len(), run.cluster().partitions.len()), (50, MAX_PARTITIONS));
-    assert!(run.settings().caveats().iter().any(|(setting, _)| *setting == Setting::Partitions));
+    assert!(
+        run.settings()
+            .simulator_limits()
+            .iter()
+            .any(|(setting, _)| *setting == Setting::Partitions)
+    );
 }
 
 #[test]

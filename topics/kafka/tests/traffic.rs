@@ -68,7 +68,7 @@ fn a_deploy_after_the_traffic_has_a_warning() {
 fn the_limit_of_partitions_is_named_as_the_simulators() {
     let settings = world(&[("topics", "3"), ("partitions", "1000")], &[], 0.0).settings().clone();
     assert_eq!(settings.limit(Setting::Partitions), Some(666));
-    let caveats = settings.caveats();
+    let caveats = settings.simulator_limits();
     assert!(caveats.iter().any(|(_, text)| text.contains("simulator") && text.contains("666")));
 }
 

@@ -14,8 +14,8 @@ const MIN_SESSION: u64 = 6;
 const MAX_SESSION: u64 = 1_800;
 
 impl Settings {
-    /// Warns if the cluster gets fewer partitions or replicas than the user has asked for.
-    pub(super) fn size_caveats(&self) -> Vec<(Setting, String)> {
+    /// Says if the topics get fewer partitions than the user has asked for.
+    pub(super) fn exceeded_limits(&self) -> Vec<(Setting, String)> {
         let mut caveats = Vec::new();
         let per_topic = self.partitions_per_topic();
         if per_topic < self.partitions {
@@ -26,7 +26,12 @@ impl Settings {
             );
             caveats.push((Setting::Partitions, warning));
         }
+        caveats
+    }
 
+    /// Warns if the partitions get fewer replicas than the user has asked for.
+    pub(super) fn size_caveats(&self) -> Vec<(Setting, String)> {
+        let mut caveats = Vec::new();
         if self.replication_factor > self.brokers {
             let replicas = count(self.brokers, "replica");
             let warning = format!(
