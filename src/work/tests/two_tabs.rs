@@ -23,7 +23,9 @@ type Marks = BTreeSet<String>;
 
 fn marks_in(text: &str) -> Marks {
     let mark_at = |(start, _): (usize, &str)| text.get(start..start + 9).map(String::from);
-    text.match_indices(MARK_START).filter_map(mark_at).collect()
+    // Undo may leave a mark half typed.
+    let is_whole = |mark: &String| mark.bytes().all(|digit| digit.is_ascii_digit());
+    text.match_indices(MARK_START).filter_map(mark_at).filter(is_whole).collect()
 }
 
 struct Tab {
