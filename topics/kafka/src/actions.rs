@@ -310,8 +310,8 @@ impl World {
         let wait = refreshes.min().unwrap_or(self.now) - self.now;
         let seconds = grouped(wait.div_ceil(SECOND) as i64);
         let when = format!(
-            "Producers learn of them in {seconds} s at the earliest, with their next metadata \
-             request."
+            "Producers learn of them when they refresh their metadata: after a failed send, or on a \
+             timer that first fires in {seconds} s."
         );
 
         let text = if topic.role != Role::Source {

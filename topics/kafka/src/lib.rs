@@ -201,7 +201,24 @@ impl Explainer for World {
                     "process>3600000",
                 ],
             },
-            Correction { what: "producers go on until a deploy is done", touches: &["deploy"] },
+            Correction {
+                what: "producers go on until a deploy is done, and a rebalance counts only its \
+                       own time and pauses, including those of partitions that had no consumer",
+                touches: &[
+                    "deploy",
+                    "restart",
+                    "crash",
+                    "hang",
+                    "slow",
+                    "grow",
+                    "subscribe",
+                    "static=on",
+                    "begin=empty",
+                    "process",
+                    "poll",
+                    "fail=block",
+                ],
+            },
         ],
     };
     const DIAGRAM: Option<&'static dyn Diagram<Self>> = Some(&picture::timeline::Timeline);

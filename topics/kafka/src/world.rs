@@ -279,7 +279,7 @@ impl World {
             if !self.system.is_rebalancing() {
                 self.system.adopt_pasted_assignment(group);
                 self.finish_effects();
-                self.observer.remember_owners();
+                self.observer.remember_owners(&self.system);
             }
         }
     }

@@ -2,6 +2,11 @@
 
 use crate::picture::open;
 
+const GROWTH_AND_FAILURE: &str = "span=40&do=3s:grow(orders,2);5s:fail(1)&t=20";
+const CRASH_BEFORE_READING: &str = "span=10&session=10&do=2s:hang(1,10800);12s:crash(3)&t=25";
+const GROWTH_DURING_RESTART: &str = "assignor=server-range&partitions=3&static=on&span=30\
+                                     &do=6741ms:restart(2);10027ms:grow(orders,2)&t=20";
+
 /// The head and the text of the last event whose head has these words.
 #[track_caller]
 fn event(query: &str, head: &str) -> String {
@@ -30,10 +35,43 @@ fn events_state_their_true_causes() {
         ),
         ("do=2s:hang(1,20);4s:slow(1,5)&t=5", "is slow", "its hang has to end"),
         ("consumers=1&do=2s:restart(1)&t=20", "The rebalance took", "1 of 1 consumer"),
+        (GROWTH_AND_FAILURE, "gets 2 partitions", "after a failed send"),
+        (GROWTH_AND_FAILURE, "A rebalance begins", "Ada sees that topics have changed"),
+        (CRASH_BEFORE_READING, "Generation", "1 member: 6 partitions."),
+        (GROWTH_DURING_RESTART, "Group epoch", "Topics have changed"),
     ];
     for (query, head, cause) in cases {
         let said = event(query, head);
         assert!(said.contains(cause), "{query}: {said}");
+    }
+}
+
+#[test]
+fn a_rebalance_moves_the_partitions_of_an_owner_that_never_read_them() {
+    let said = event(CRASH_BEFORE_READING, "The rebalance took");
+    assert!(said.contains("3 of 6 partitions moved to another consumer. 6 had no"), "{said}");
+    assert!(said.contains("the longest pause was 12."), "{said}");
+}
+
+#[test]
+fn a_rebalance_begins_with_its_epoch_and_not_with_a_static_restart() {
+    // The heartbeat at 10.8 s raises the epoch, and the last partition is read again at 15.9 s.
+    let said = event(GROWTH_DURING_RESTART, "The rebalance took");
+    assert!(said.starts_with("The rebalance took 5."), "{said}");
+}
+
+#[test]
+fn a_rebalance_counts_the_wait_of_new_partitions() {
+    let said = event("span=40&do=3s:grow(orders,2)&t=305", "The rebalance took");
+    assert!(said.contains("8 had no consumer for a while; the longest pause was 300.1"), "{said}");
+}
+
+#[test]
+fn a_rebalance_does_not_count_a_pause_that_ended_before_it() {
+    for assignor in ["cooperative-sticky", "server-range"] {
+        let query = format!("assignor={assignor}&static=on&do=2s:restart(2);20s:join&t=40");
+        let said = event(&query, "The rebalance took");
+        assert!(said.contains(". 1 had no consumer"), "{assignor}: {said}");
     }
 }
 

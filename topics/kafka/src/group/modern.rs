@@ -167,6 +167,13 @@ impl Modern {
         self.topics = topics;
     }
 
+    /// Whether a subscribed topic has partitions that the current epoch does not cover.
+    pub fn has_new_partitions(&self) -> bool {
+        self.metadata.iter().any(|&(id, known)| {
+            self.topics.get(usize::from(id)).is_some_and(|topic| topic.partitions > known)
+        })
+    }
+
     pub fn state(&self) -> ModernState {
         if self.members.is_empty() {
             ModernState::Empty

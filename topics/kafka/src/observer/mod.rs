@@ -71,6 +71,9 @@ pub struct Observer {
     pub rebalances: CowVec<Rebalance>,
     /// The group as it was when it was last stable, to measure the next rebalance against.
     baseline: Baseline,
+    /// The leader of a classic group that has seen new partitions, until it joins again for them.
+    #[derive_where(skip)]
+    saw_new_partitions: Option<ConsumerId>,
     /// The polls that a rebalance has had to wait for, ordered by the time at which they came.
     pub late_polls: CowVec<LatePoll>,
     /// How often a consumer has exceeded `max.poll.interval.ms`.
@@ -250,9 +253,7 @@ impl<'a> Observation<'a> {
             }
             ConsumerReport::Reply(reply) => self.log_reply(who, &reply),
             ConsumerReport::HeardOfRebalance => self.caption_rebalance_notice(who),
-            ConsumerReport::SawNewPartitions => {
-                self.set_cause(format!("C{} sees that topics have changed", who.number()))
-            }
+            ConsumerReport::SawNewPartitions => self.observer.saw_new_partitions = Some(who),
             ConsumerReport::Assigned { generation, members, least, most } => {
                 self.caption_assignment(who, generation, members, least, most);
             }

@@ -10,10 +10,11 @@ use super::history::Pauses;
 use super::{Observation, Observer};
 use crate::group::types::{Id, Removal, Request};
 use crate::model::{assign, moves};
+use crate::system::System;
 use crate::system::consumer::Consumer;
 use crate::system::coordinator::{CoordinatorRequest, GroupState, GroupStatus};
 use crate::system::report::GroupReport;
-use crate::types::{ConsumerId, Holder, PartitionId};
+use crate::types::{ConsumerId, PartitionId};
 use derive_where::derive_where;
 use sim::Micros;
 use std::rc::Rc;
@@ -45,7 +46,7 @@ pub struct Rebalance {
     /// partitions. `longest` is the longest pause of one partition.
     pub unread: Micros,
     pub longest: Micros,
-    /// The number of partitions that had no reader for some time because of the rebalance.
+    /// The number of partitions that had no reader for some time during the rebalance.
     pub stopped: u32,
 }
 
@@ -121,9 +122,8 @@ impl Observer {
     }
 
     /// Takes the present owners as those that the next rebalance is compared with.
-    pub fn remember_owners(&mut self) {
-        self.baseline.owners =
-            Rc::new(self.partitions.iter().map(|partition| partition.holder().owner()).collect());
+    pub fn remember_owners(&mut self, system: &System) {
+        self.baseline.owners = Rc::new(system.partition_owners());
     }
 
     /// The rebalance that is under way.
@@ -139,15 +139,12 @@ impl Observation<'_> {
             GroupReport::Handled { who, request, before } => {
                 if let Some(verb) = self.as_cause(who, &request, before) {
                     self.set_cause(format!("C{} {verb}", who.number()));
+                    self.observer.saw_new_partitions.take_if(|leader| *leader == who);
                 }
                 self.on_group_change(before);
             }
             GroupReport::TimerFired { reason, removed, before } => {
                 self.on_evictions(reason, &removed);
-                self.on_group_change(before);
-            }
-            GroupReport::TopicsChanged { before } => {
-                self.set_cause("Topics have changed".into());
                 self.on_group_change(before);
             }
             GroupReport::CommitWentBack { who, partition, from, to } => {
@@ -173,6 +170,9 @@ impl Observation<'_> {
                 let is_known_static_member = join.instance.is_some() && member_id_count() > 0;
                 if is_known_static_member { "comes back" } else { "joins" }
             }
+            Request::JoinGroup(_) if self.observer.saw_new_partitions == Some(who) => {
+                "sees that topics have changed"
+            }
             Request::JoinGroup(_) if before.state.is_settled() => {
                 // A new member sends JoinGroup twice: the first request only obtains a member id.
                 let was_member = member_id_count() > 1 || self.system.consumer(who)?.epoch > 0;
@@ -193,7 +193,7 @@ impl Observation<'_> {
 
     /// In a classic group, the first change is the cause. With KIP-848 each change has its own
     /// epoch, and the latest change is the cause.
-    pub(super) fn set_cause(&mut self, why: String) {
+    fn set_cause(&mut self, why: String) {
         if self.observer.baseline.cause.is_none() || self.system.settings.uses_kip_848() {
             self.observer.baseline.cause = Some(why.into());
         }
@@ -215,6 +215,9 @@ impl Observation<'_> {
 
     fn on_group_change(&mut self, before: GroupStatus) {
         let now = self.system.coordinator.group.status();
+        if before.has_new_partitions && !now.has_new_partitions {
+            self.set_cause("Topics have changed".into());
+        }
         if now.epoch != before.epoch {
             self.on_new_epoch(before.epoch);
         }
@@ -240,11 +243,6 @@ impl Observation<'_> {
             }
         }
         self.observer.baseline.assignor_input = input;
-
-        if uses_kip_848 && self.observer.baseline.cause.is_none() {
-            // Nothing else raises the epoch without a cause.
-            self.set_cause("Topics have changed".into());
-        }
     }
 
     /// A digest of the members, their subscriptions, the partitions that they know, and the topics.
@@ -269,10 +267,10 @@ impl Observation<'_> {
     fn update_rebalance(&mut self) {
         let status = self.system.coordinator.group.status();
         let is_open = self.observer.is_rebalancing();
-        // A returning static member gets its partitions back without a new generation, which is no
-        // rebalance.
-        let has_changed =
-            status.epoch != self.observer.baseline.epoch || !status.state.is_settled();
+        // A classic rebalance begins before the generation rises, one of KIP-848 with a new epoch.
+        // A static member that leaves and returns causes neither.
+        let is_joining = status.state == GroupState::PreparingRebalance;
+        let has_changed = is_joining || status.epoch != self.observer.baseline.epoch;
         if !is_open && !has_changed {
             self.observer.baseline.cause = None;
         } else if !self.system.is_rebalancing() {
@@ -302,7 +300,7 @@ impl Observation<'_> {
         self.observer.baseline.cause = None;
         self.observer.baseline.epoch = status.epoch;
         self.observer.baseline.since = self.at;
-        self.observer.remember_owners();
+        self.observer.remember_owners(self.system);
 
         // If the last member has simply left, there was no rebalance.
         let Some(open) = self.observer.open_rebalance() else { return };
@@ -336,33 +334,39 @@ impl Observation<'_> {
     fn has_dead_owner(&self) -> bool {
         let has_forgotten =
             |who| self.system.consumer(who).is_none_or(|consumer| consumer.claims.is_empty());
-        let mut holders = self.observer.partitions.iter().map(|partition| partition.holder());
-        holders.any(|holder| matches!(holder, Holder::Silent(who) if has_forgotten(who)))
+        self.observer.baseline.owners.iter().flatten().copied().any(has_forgotten)
     }
 
-    /// The moves and pauses since the group was last stable. The other fields are left empty.
+    /// The moves since the group was last stable, and the pauses that have lasted into the
+    /// rebalance. The other fields are left empty.
     fn cost(&self) -> Rebalance {
         let cluster = &self.system.cluster;
-        let mut cost = Rebalance::default();
-        let ids = PartitionId::all(self.observer.partitions.len());
-        for (id, history) in ids.zip(&self.observer.partitions) {
-            let pauses = if cluster.is_read(cluster.partition(id)) {
-                history.pauses(self.observer.baseline.since, self.at)
-            } else {
-                Pauses::default()
-            };
-            cost.unread += pauses.total;
+        let baseline = &self.observer.baseline;
+        let open = self.observer.rebalances.last().filter(|last| last.ended.is_none());
+        let began = open.map_or(self.at, |open| open.began);
+        let owners = self.system.partition_owners();
 
-            // A partition that nobody had read before is new, so it does not count as moved or
-            // stopped.
-            let Some(former_owner) = self.observer.baseline.owner(id) else { continue };
-            if history.holder().owner().is_some_and(|owner| owner != former_owner) {
-                cost.moved += 1;
+        let mut cost = Rebalance::default();
+        for (id, history) in cluster.partition_ids().zip(&self.observer.partitions) {
+            if !cluster.is_read(cluster.partition(id)) {
+                continue;
             }
+            let pauses = history
+                .each_pause(baseline.since, self.at)
+                .filter(|pause| pause.end > began)
+                .fold(Pauses::default(), Pauses::with);
+            cost.unread += pauses.total;
+            cost.longest = cost.longest.max(pauses.longest);
             if pauses.total > 0 {
                 cost.stopped += 1;
             }
-            cost.longest = cost.longest.max(pauses.longest);
+
+            // A new partition has no former owner, so it does not count as moved.
+            if let (Some(former), Some(owner)) = (baseline.owner(id), owners[id.index()])
+                && former != owner
+            {
+                cost.moved += 1;
+            }
         }
         cost
     }
@@ -372,13 +376,12 @@ impl Observation<'_> {
     fn least_moves(&self) -> (u32, moves::Certainty) {
         let cluster = &self.system.cluster;
         let baseline = &self.observer.baseline;
+        let owners = self.system.partition_owners();
         let mut topics = cluster.topics_to_assign();
         for (topic, real_topic) in topics.iter_mut().zip(cluster.topics.iter()) {
             // A partition without an owner before and after the rebalance is new, and the group
             // does not know it yet.
-            let is_known = |id: &PartitionId| {
-                baseline.owner(*id).or(self.system.owners.holder(*id).owner()).is_some()
-            };
+            let is_known = |id: &PartitionId| baseline.owner(*id).or(owners[id.index()]).is_some();
             topic.partitions =
                 real_topic.partitions.iter().rposition(is_known).map_or(0, |last| last as u32 + 1);
         }

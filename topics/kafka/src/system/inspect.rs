@@ -82,6 +82,20 @@ impl System {
         if has_restarted { Some(consumer) } else { None }
     }
 
+    /// Each partition's owner, by `PartitionId`: the consumer that holds it, or else the one to
+    /// which it is assigned, and which may have died before it began to read.
+    pub fn partition_owners(&self) -> Vec<Option<ConsumerId>> {
+        let mut owners: Vec<_> =
+            self.cluster.partition_ids().map(|id| self.owners.holder(id).owner()).collect();
+        for (member, assigned) in self.coordinator.group.assignments() {
+            for id in assigned.iter().filter_map(|tp| self.cluster.partition_id_of(*tp)) {
+                let owner = &mut owners[id.index()];
+                *owner = owner.or_else(|| self.owners.consumer_of(member));
+            }
+        }
+        owners
+    }
+
     /// Whether the group has a member whose id no running consumer uses.
     pub fn has_absent_member(&self) -> bool {
         self.coordinator.group.has_member(&|member| {

@@ -211,7 +211,7 @@ impl System {
                     consumer.schedule_metadata_refresh(&mut cx);
                 }
                 SecondGroup::schedule_assignment(&mut cx);
-                self.coordinator.update_topics(&self.cluster, &mut self.net);
+                self.coordinator.update_topics(&self.cluster);
             }
             News::TransactionCommitted { by, partition, offsets } => {
                 let message = ConsumerMessage::TransactionCommitted { by, partition, offsets };

@@ -89,27 +89,11 @@ pub enum ClusterReport {
 #[derive(Clone, Debug)]
 pub enum GroupReport {
     /// It has handled a consumer's request.
-    Handled {
-        who: ConsumerId,
-        request: Rc<CoordinatorRequest>,
-        before: GroupStatus,
-    },
+    Handled { who: ConsumerId, request: Rc<CoordinatorRequest>, before: GroupStatus },
     /// One of its timers has fired, and has removed the members with these ids.
-    TimerFired {
-        reason: Removal,
-        removed: Rc<[Id]>,
-        before: GroupStatus,
-    },
-    TopicsChanged {
-        before: GroupStatus,
-    },
+    TimerFired { reason: Removal, removed: Rc<[Id]>, before: GroupStatus },
     /// A consumer has committed a lower offset than the one that was stored.
-    CommitWentBack {
-        who: ConsumerId,
-        partition: PartitionId,
-        from: u64,
-        to: u64,
-    },
+    CommitWentBack { who: ConsumerId, partition: PartitionId, from: u64, to: u64 },
     /// A rebalance may have begun or ended.
     Progress,
 }

@@ -19,7 +19,8 @@ use explainer::words::count;
 use sim::Micros;
 
 /// The status of a group that waits for its first members.
-const NEW_GROUP: GroupStatus = GroupStatus { state: GroupState::PreparingRebalance, epoch: 0 };
+const NEW_GROUP: GroupStatus =
+    GroupStatus { state: GroupState::PreparingRebalance, epoch: 0, has_new_partitions: false };
 
 impl Observation<'_> {
     /// Adds an event whose headline is the consumer's id followed by `verb`, such as “C1 starts”.
@@ -278,10 +279,11 @@ impl Observation<'_> {
     ) {
         let assignor = Assignor::from(self.system.settings.assignor).word();
         let up_to = count(most, "partition");
-        let each = if least == most { up_to } else { format!("{least} to {up_to}") };
+        let share = if least == most { up_to } else { format!("{least} to {up_to}") };
+        let each = if members > 1 { " each" } else { "" };
         let text = format!(
             "The join phase is over. C{}, the group’s leader, runs the {assignor} assignor for \
-             {}: {each} each.",
+             {}: {share}{each}.",
             who.number(),
             count(members, "member")
         );

@@ -84,6 +84,9 @@ impl Observation<'_> {
         let cause =
             self.observer.baseline.cause.clone().unwrap_or_else(|| "The group has changed".into());
         let was_rebalancing = self.observer.is_rebalancing();
+        // While a static member is away, a KIP-848 group is `Reconciling` without a rebalance.
+        let was_at_rest = before.state == GroupState::Stable
+            || (before.state == GroupState::Reconciling && !was_rebalancing);
 
         let (head, text) = match (before.state, now.state) {
             // The first round of a cooperative rebalance has freed partitions, and the second round
@@ -128,7 +131,7 @@ impl Observation<'_> {
                 ("The group is empty".to_string(), text.to_string())
             }
             (_, GroupState::Assigning | GroupState::Reconciling)
-                if now.epoch > before.epoch && before.state == GroupState::Stable =>
+                if now.epoch > before.epoch && was_at_rest =>
             {
                 (
                     format!("Group epoch {}", now.epoch),
@@ -191,8 +194,6 @@ fn describe_cost(rebalance: &Rebalance, total: usize) -> String {
     } else if least == 0 {
         format!("{moved} of {total} partitions moved, though none had to")
     } else if moved <= least {
-        // `moved` can be below the minimum for a balanced assignment: a partition does not count
-        // as moved if its new consumer dies during the rebalance.
         format!("{moved} of {total} partitions moved to another consumer")
     } else {
         format!("{moved} of {total} partitions moved, though {least} would have been enough")

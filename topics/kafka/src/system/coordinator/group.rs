@@ -2,6 +2,7 @@
 
 use crate::group::types::*;
 use crate::group::{Classic, Modern};
+use crate::model::Tp;
 use sim::Micros;
 
 #[derive(Clone, Debug, Hash)]
@@ -16,6 +17,8 @@ pub struct GroupStatus {
     pub state: GroupState,
     /// The group's generation, or its epoch with KIP-848.
     pub epoch: i32,
+    /// KIP-848: whether a subscribed topic has grown, and the epoch has yet to rise for that.
+    pub has_new_partitions: bool,
 }
 
 /// The states of both protocols. `PreparingRebalance` and `CompletingRebalance` occur only in
@@ -61,7 +64,7 @@ impl Group {
                     ClassicState::Stable => GroupState::Stable,
                     ClassicState::Dead => GroupState::Dead,
                 };
-                GroupStatus { state, epoch: group.generation() }
+                GroupStatus { state, epoch: group.generation(), has_new_partitions: false }
             }
             Group::Modern(group) => {
                 let state = match group.state() {
@@ -71,7 +74,11 @@ impl Group {
                     ModernState::Stable => GroupState::Stable,
                     ModernState::Dead => GroupState::Dead,
                 };
-                GroupStatus { state, epoch: group.epoch() }
+                GroupStatus {
+                    state,
+                    epoch: group.epoch(),
+                    has_new_partitions: group.has_new_partitions(),
+                }
             }
         }
     }
@@ -81,6 +88,18 @@ impl Group {
         match self {
             Group::Classic(group) => group.members().any(|view| is_wanted(view.member)),
             Group::Modern(group) => group.members().any(|view| is_wanted(view.member)),
+        }
+    }
+
+    /// Each member's id, with the partitions that the coordinator has assigned to it.
+    pub fn assignments(&self) -> Vec<(&Id, &[Tp])> {
+        match self {
+            Group::Classic(group) => {
+                group.members().map(|view| (view.member, view.assignment)).collect()
+            }
+            Group::Modern(group) => {
+                group.members().map(|view| (view.member, view.assigned)).collect()
+            }
         }
     }
 

@@ -148,11 +148,9 @@ impl Coordinator {
     }
 
     /// With KIP-848, the coordinator notices new partitions. In a classic group, the leader has to.
-    pub(super) fn update_topics(&mut self, cluster: &Cluster, net: &mut Network) {
-        let before = self.group.status();
+    pub(super) fn update_topics(&mut self, cluster: &Cluster) {
         if let Group::Modern(group) = &mut self.group {
             group.set_topics(cluster.topics_to_assign().into());
-            report(net, GroupReport::TopicsChanged { before });
         }
     }
 
