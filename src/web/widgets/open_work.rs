@@ -68,7 +68,7 @@ fn catch_up(page: PageContext, work: Handle) {
 
 /// Opens an empty sheet or design. The one on the page stays in the store.
 #[component]
-pub fn NewWorkButton() -> impl IntoView {
+pub fn NewWorkButton(#[prop(optional)] class: Option<&'static str>) -> impl IntoView {
     let page = use_page();
     let kind = page.with_untracked(kind_of_work).filter(|kind| *kind != Kind::Interview)?;
     let fragment =
@@ -76,7 +76,7 @@ pub fn NewWorkButton() -> impl IntoView {
     Some(view! {
         <button
             type="button"
-            class="new-work"
+            class=class
             hidden=move || page.is_comparing()
             on:click=move |_| open_anew(&fragment, None)
         >

@@ -5,12 +5,13 @@ use super::controls::{self, FormRow, PRINT, Refusal, SHARE};
 use super::press::{self, Press};
 use super::{clock, options};
 use crate::web::dom::bind::target_of;
-use crate::web::dom::browser;
 use crate::web::dom::owned::{Timer, effect, keep, listen};
 use crate::web::dom::rows::bind_rows;
 use crate::web::dom::signal::State;
+use crate::web::dom::{browser, frame};
 use crate::web::state::{Dialog, PageContext, use_page};
 use crate::web::widgets::field::check_length;
+use crate::web::widgets::open_work::NewWorkButton;
 use explainer::form::{Command, Control, Form, Reveal};
 use explainer::player::HistoryDirection;
 use gloo_timers::callback::Interval;
@@ -22,7 +23,7 @@ use web_sys::{HtmlInputElement, ScrollIntoViewOptions, ScrollLogicalPosition};
 
 const CLOCK_TICK_MS: u32 = 1_000;
 
-/// The form's controls, with Undo and Redo above them.
+/// The form's controls, with “New design”, Undo and Redo above them.
 #[component]
 pub fn FormPanel() -> impl IntoView {
     let page = use_page();
@@ -63,6 +64,7 @@ pub fn FormPanel() -> impl IntoView {
     };
     view! {
         <div class="bench-undo">
+            {(!frame::embedded()).then(|| view! { <NewWorkButton class="linkish new-work" /> })}
             {button("Undo", HistoryDirection::Back)}
             {button("Redo", HistoryDirection::Forward)}
         </div>

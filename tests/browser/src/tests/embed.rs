@@ -48,7 +48,7 @@ fn a_page_with_a_strict_policy(page: &mut Page) -> Result<()> {
     let link = first["link"].as_str().unwrap_or_default();
     ensure!(
         link.starts_with("#/quorum?")
-            && link.contains("w=1&r=1&rev=11&do=0.001s:write(1,x);0.012s:read(2,x)&t=0.005"),
+            && link.contains("w=1&r=1&rev=12&do=0.001s:write(1,x);0.012s:read(2,x)&t=0.005"),
         "{link}"
     );
     equal("playing", first["playing"].clone(), json!(false))?;

@@ -67,7 +67,7 @@ fn a_new_sheet_and_a_new_design_leave_the_old_ones(page: &mut Page) -> Result<()
     page.open("#/design?challenge=busy")?;
     page.click("[data-key='design/add/cache']")?;
     page.wait_until("location.hash.includes('cache')")?;
-    page.press(".question-head", "New design")?;
+    page.press(".bench-undo", "New design")?;
     page.wait_until("!location.hash.includes('busy')")?;
     page.click("[data-key='design/add/database']")?;
     page.wait_until("location.hash.includes('database')")?;

@@ -42,7 +42,7 @@ fn a_saved_figure_plays_from_a_disk(page: &mut Page) -> Result<()> {
     page.wait_text(".transport .t", "5.0 ms")?;
     page.click(".transport .play")?;
     page.wait_until("parseFloat(document.querySelector('.transport .t').textContent) > 12")?;
-    page.wait_until("location.hash.includes('w=1&r=1&rev=11&do=0.001s:write')")?;
+    page.wait_until("location.hash.includes('w=1&r=1&rev=12&do=0.001s:write')")?;
     page.key("?")?;
     page.wait_for("dialog .keys")?;
     equal("links to a site on this computer", page.count("a[href]")?, 0)?;
