@@ -46,7 +46,7 @@ pub fn TextArea(
     #[prop(optional)] node_ref: NodeRef<html::Textarea>,
 ) -> impl IntoView {
     let typed = move |event| _ = on_input.try_run(event_target_value(&event));
-    let identity = use_desk().field_identity(&label);
+    let identity = use_desk().field_identity(label);
     view! {
         <label class="field">
             <span>{label}</span>

@@ -116,7 +116,7 @@ fn progress_is_saved_erased_and_opened(page: &mut Page) -> Result<()> {
     page.press(".announced", "Dismiss")?;
     page.press("main", "Erase")?;
     page.wait_text("main", "You have finished 0 lessons.")?;
-    equal("stored values", page.eval(STORED)?, json!(0))?;
+    equal("stored keys", page.eval(super::my_work::STORED_KEYS)?, json!([]))?;
     drop_files(page, &[("progress.txt", saved.as_str().context("a text")?)])?;
     page.wait_text("main", "You have finished 1 lesson.")?;
     page.assert_clean()

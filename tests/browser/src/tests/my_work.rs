@@ -25,6 +25,9 @@ crate::tests::tests![
 pub const HOMEWORK: &str = "#/homework?exercise=quorum/lost-disks,quorum/who-stores&seed=7";
 pub const HAND_IN: &str = include_str!("../../../samples/hand-in-format-1.txt");
 const PROGRESS: &str = include_str!("../../../samples/progress-format-2.txt");
+/// All keys but that of the count of writes, by which tabs take turns.
+pub const STORED_KEYS: &str = "[localStorage, sessionStorage].flatMap(Object.keys)
+    .filter(key => key !== 'moving-parts.writes.1')";
 pub const SHEET: &str = "document.querySelector('.pad textarea')?.value";
 pub const ASKS_BEFORE_CLOSING: &str =
     "!dispatchEvent(new Event('beforeunload', { cancelable: true }))";

@@ -43,11 +43,6 @@ fn progress_of_format_1_is_kept_until_it_is_erased(page: &mut Page) -> Result<()
     page.wait_text("main", "You have finished 1 lesson.")?;
     page.press("main", "Erase")?;
     page.wait_text("main", "You have finished 0 lessons.")?;
-    // Only the count of writes, by which tabs take turns, is left.
-    equal(
-        "stored keys",
-        page.eval("Object.keys(localStorage)")?,
-        json!(["moving-parts.writes.1"]),
-    )?;
+    equal("stored keys", page.eval(super::my_work::STORED_KEYS)?, json!([]))?;
     page.assert_clean()
 }
