@@ -24,10 +24,9 @@ const TYPED: &str = "data-typed";
 const RETRY_MS: u32 = 200;
 
 /// A browser reloads the address that it had when the reload began, which may lack the last
-/// keystrokes. Call this when the page is left, after writing its address.
-pub fn keep_address() {
-    let state = browser::history_state().unwrap_or_default();
-    Store::Tab.set(ADDRESS_KEY, &format!("{}\n{state}", browser::fragment()));
+/// keystrokes. Call this when the page is left, with its latest fragment and history state.
+pub fn keep_address(fragment: &str, state: Option<String>) {
+    Store::Tab.set(ADDRESS_KEY, &format!("{fragment}\n{}", state.unwrap_or_default()));
 }
 
 /// Call this before the address is read.

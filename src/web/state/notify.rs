@@ -18,7 +18,7 @@ const TYPING_MS: u32 = 50;
 pub(super) struct Timers {
     /// Paints the next animation frame.
     pub frame: Option<frames::Request>,
-    /// Writes the URL.
+    /// Writes the URL. `None` once it has done so.
     pub address: Option<Timeout>,
     /// Computes the next slice of a heavy change.
     work: Option<Timeout>,
@@ -79,7 +79,7 @@ fn set_timers(page: PageContext, state: &PageState, changes: &Changes, timers: &
         timers.sampling = Some(command_after(page, 0, PageState::refine));
     }
     if changes.has(Changed::Link) {
-        timers.address = Some(Timeout::new(ADDRESS_MS, move || write_pending_address(page)));
+        timers.address = Some(Timeout::new(ADDRESS_MS, move || write_address(page)));
     }
 }
 
@@ -87,10 +87,10 @@ pub(super) fn command_after(page: PageContext, ms: u32, command: fn(&mut PageSta
     Timeout::new(ms, move || page.update(command))
 }
 
-/// Writes the URL at once, if that is due.
-pub(super) fn write_pending_address(page: PageContext) {
+fn write_address(page: PageContext) {
     page.borrow_mut(|state, devices| {
-        if devices.timers.address.take().is_some() && state.writes_address() {
+        devices.timers.address = None;
+        if state.writes_address() {
             write_entry(&state.history_entry());
         }
     });
