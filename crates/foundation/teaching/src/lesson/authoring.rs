@@ -122,27 +122,40 @@ pub fn is_plain_number(readout: &Readout) -> bool {
 /// no label, and the author has to write one.
 pub fn choices_around(readout: &Readout, seed: usize) -> Vec<Choice> {
     let values = values_around(readout, seed % 3);
-    values.into_iter().map(|value| choice_for(readout, value)).collect()
+    // “0 or 1 of 1” leaves no third answer.
+    let most = most_of(readout).max(readout.value.unwrap_or(0.0)).max(1.0);
+    let possible = values.into_iter().filter(|value| *value <= most);
+    possible.map(|value| choice_for(readout, value)).collect()
 }
 
-/// Three rising values, with the readout's own value at the index `position` where possible.
+/// Three rising values, with the readout's own value at the index `position` where possible. The
+/// others are values that the readout could have: whole for a count, and not above its `most`.
 fn values_around(readout: &Readout, position: usize) -> [f64; 3] {
     let value = readout.value.unwrap_or(0.0);
-    let is_small_count = value.fract() == 0.0 && (0.0..=4.0).contains(&value);
-    if is_small_count {
-        let lowest = (value - position as f64).max(0.0);
+    let is_count = value.fract() == 0.0;
+    let most = most_of(readout);
+    if is_count && (0.0..=4.0).contains(&value) {
+        let lowest = (value - position as f64).min(most - 2.0).max(value - 2.0).max(0.0);
         return [0.0, 1.0, 2.0].map(|offset| lowest + offset);
     }
 
-    // The limits keep every percentage at or below 90.
-    let is_percentage = readout.unit == "%";
-    if position == 0 && (!is_percentage || value <= 15.0) {
+    let values = if position == 0 && 6.0 * value <= most {
         [value, 3.0 * value, 6.0 * value]
-    } else if position == 1 && (!is_percentage || value <= 30.0) {
+    } else if position == 1 && 3.0 * value <= most {
         [value / 3.0, value, 3.0 * value]
     } else {
         [value / 6.0, value / 2.0, value]
+    };
+    if is_count { values.map(|value| (value + 0.5).floor()) } else { values }
+}
+
+/// The greatest value to propose: 90 for a percentage, and 3 for a label such as “of 3 replicas”.
+fn most_of(readout: &Readout) -> f64 {
+    if readout.unit == "%" {
+        return 90.0;
     }
+    let total = readout.label.strip_prefix("of ").filter(|rest| rest.starts_with(char::is_numeric));
+    total.and_then(number_in).unwrap_or(f64::INFINITY)
 }
 
 /// The answer which says that the readout has this value.

@@ -152,6 +152,25 @@ fn suggested_answers_are_distinct_and_one_is_close_to_the_readout() {
     }
 }
 
+#[test]
+fn suggested_answers_are_ones_that_the_readout_could_have() {
+    for (value, label, most) in [
+        (5.0, "keys have moved", f64::INFINITY),
+        (3.0, "of 3 replicas hold the price", 3.0),
+        (1.0, "of 1 replicas hold the price", 1.0),
+        (700.0, "of 1,200 partitions", 1_200.0),
+    ] {
+        let (text, label) = (value.to_string(), label.into());
+        let readout = Readout { key: "", value: Some(value), text, unit: "", label };
+        for seed in 0..3 {
+            let choices = authoring::choices_around(&readout, seed);
+            let values: Vec<f64> = choices.iter().map(|choice| choice.value).collect();
+            assert!(values.len() >= 2 && values.contains(&value), "{values:?}");
+            assert!(values.iter().all(|it| it.fract() == 0.0 && *it <= most), "{values:?}");
+        }
+    }
+}
+
 /// A lesson about rate limiting with three steps: one with controls and pseudocode, one with a
 /// question, and one with a task. Only the last has the line ``- Control: `burst=1..15` ``.
 const FORMAT_2: &str = include_str!("../../../../../tests/samples/lesson-format-2.md");
