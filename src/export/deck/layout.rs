@@ -74,9 +74,12 @@ fn sections(markdown: &str) -> Vec<Section> {
     sections
 }
 
-/// The Markdown of a text slide.
-pub fn body(markdown: &str) -> (Vec<TextBox>, Vec<Table>) {
-    let sections = sections(markdown);
+/// The Markdown of a text slide, under the paragraphs of `lead`.
+pub fn body(lead: Vec<Paragraph>, markdown: &str) -> (Vec<TextBox>, Vec<Table>) {
+    let mut sections = sections(markdown);
+    if !lead.is_empty() {
+        sections.insert(0, Section::Text(lead));
+    }
     let (mut texts, tables, _) = shrunk(
         BODY.size,
         |size| stack_sections(&sections, size),

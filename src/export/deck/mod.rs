@@ -20,7 +20,7 @@ use draw::chart::{self, Chart};
 use explainer::{Check, Entry, Player, Verdict, revision};
 use layout::{QuestionStrip, Reveal};
 use link::Link;
-use page::{LIVE_LINK, Layout, NUMBER, Page, Picture, QUESTION, Role, SUBTITLE, TextBox};
+use page::{LIVE_LINK, Layout, NUMBER, Page, Picture, QUESTION, Role, SUBTITLE, Table, TextBox};
 use teaching::fact::{Evidence, evidence};
 use teaching::handout::{self, Plots};
 use teaching::lesson::draft::{Draft, DraftStep};
@@ -85,7 +85,7 @@ impl Deck<'_> {
             pages.extend(layout::rules(&rules).into_iter().map(|text| rules_page(&slide, text)));
         }
         pages.extend(run.and_then(|(entry, step)| {
-            Some(text_page(&slide, &step.alternatives()?.markdown(entry, &step.attempt())))
+            Some(table_page(&slide, &step.alternatives()?.markdown(entry, &step.attempt())))
         }));
         pages.extend(charts.iter().map(|chart| chart_page(&slide, chart)));
         let live_link = self.live_link(part);
@@ -162,8 +162,20 @@ fn title_page<Content>(slide: &Slide, markdown: &str, author: &str) -> Page<Cont
 }
 
 fn text_page<Content>(slide: &Slide, markdown: &str) -> Page<Content> {
+    body_page(slide, layout::body(Vec::new(), markdown))
+}
+
+/// A comparison's rows, under the question that they answer.
+fn table_page<Content>(slide: &Slide, table: &str) -> Page<Content> {
+    let question = Paragraph::plain_lines(&prose::keep_formulas(&slide.prompt));
+    body_page(
+        slide,
+        layout::body(if slide.prompt.is_empty() { Vec::new() } else { question }, table),
+    )
+}
+
+fn body_page<Content>(slide: &Slide, (texts, tables): (Vec<TextBox>, Vec<Table>)) -> Page<Content> {
     let mut page = page_with_title(slide, Layout::Text);
-    let (texts, tables) = layout::body(markdown);
     page.texts.extend(texts);
     Page { tables, ..page }
 }
@@ -181,7 +193,8 @@ fn picture_pages(
     step: &'static Step,
 ) -> Vec<Page<Visual<'static>>> {
     let explained = handout::explained(entry, step);
-    if slide.prompt.is_empty() {
+    // An open question about a table stands on that table's page.
+    if slide.prompt.is_empty() || (!slide.asks && step.alternatives().is_some()) {
         slide.prompt = result_line(&*explained, step).unwrap_or_default();
     }
     slide.prompt = prose::keep_formulas(&slide.prompt);

@@ -309,6 +309,27 @@ fn a_built_in_lesson_has_large_text_and_links_to_its_steps() {
 }
 
 #[test]
+fn a_comparisons_question_is_on_the_page_of_its_rows() {
+    let mut comparisons = 0;
+    for slug in ["hash-ring", "quorum", "kafka", "cache", "latency", "capacity"] {
+        let entry = find(slug).unwrap();
+        for lesson in teaching::lessons_of(entry).iter() {
+            for step in lesson.steps.iter().filter(|step| step.alternatives().is_some()) {
+                let deck = Deck { lesson, entries: &[entry], site: None };
+                let pages = deck.pages(Part::Step(step.name), &[], 1);
+                let page = pages.iter().find(|page| !page.tables.is_empty()).unwrap();
+                assert_tidy(page);
+                let prompt = Slide::of(lesson, Part::Step(step.name), Some(entry)).unwrap().prompt;
+                let has_question = page.texts.iter().any(|text| text.role == Role::Body);
+                assert_eq!(has_question, !prompt.is_empty(), "{slug}: {}", step.title);
+                comparisons += usize::from(has_question);
+            }
+        }
+    }
+    assert!(comparisons >= 6);
+}
+
+#[test]
 fn line_breaks_nested_bullets_and_a_subtitle_stay() {
     use text::Kind::{Bullet, NextLine, Prose};
     let text = "# A\n\n- Format: 2\n\n## A\n\n- Run: none\n- Layout: title\n\nRoom 101\n\n\
