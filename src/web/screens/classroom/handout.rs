@@ -189,14 +189,14 @@ fn PaperStep(computed: ComputedStep, queue: ChartQueue) -> impl IntoView {
     let picture = || view! { <Still scene=sheet.scene.clone() alt=sheet.describe.clone() /> };
     view! {
         <section class="paper-step">
+            <h3>{format!("{}. {}", sheet.number, sheet.title)}</h3>
+            {step.has_run().then(picture)}
             <div class="paper-words">
-                <h3>{format!("{}. {}", sheet.number, sheet.title)}</h3>
                 {(step.kind == StepKind::BuiltIn).then(attribution)}
                 {printed(step.lead)}
                 {body}
                 {sheet.fact.clone().map(|fact| view! { <p class="soft paper-facts">{fact}</p> })}
             </div>
-            {step.has_run().then(picture)}
             {step.prompt().is_empty().then(|| view! { <PaperCharts entry step queue /> })}
         </section>
     }
@@ -228,11 +228,11 @@ fn PaperAnswer(computed: ComputedStep, queue: ChartQueue, names_lesson: bool) ->
         sheet.question.as_ref().map_or(&sheet.solution, |question| &question.answer).clone();
     view! {
         <li class="paper-step">
+            {sheet.result.clone().map(|scene| view! { <Still scene alt="" /> })}
             <div class="paper-words">
                 <p><b>{place}</b> {answer}</p>
                 <Printed lesson text=step.text readouts=sheet.readouts.clone() />
             </div>
-            {sheet.result.clone().map(|scene| view! { <Still scene alt="" /> })}
             <PaperCharts entry step queue />
         </li>
     }

@@ -5,7 +5,6 @@
 
 use super::remote::{Panel, Remote};
 use super::what_if::{WhatIfPanel, act_on_click};
-use crate::markup::run_marks::Described;
 use crate::markup::{Words, handle};
 use crate::slides::{self, Kind, Part, Slide};
 use crate::state::slideshow::Slideshow;
@@ -241,7 +240,7 @@ fn Foot(remote: Remote, step: &'static Step, slide: Slide) -> impl IntoView {
 fn WhatIfMark(remote: Remote) -> impl IntoView {
     view! {
         <div class="run-mark" lang="en">
-            <span>{Described::Start.label()}</span>
+            <span>"The words below are about the starting settings"</span>
             <button type="button" class="linkish" on:click=move |_| remote.restore()>"Go back"</button>
         </div>
     }

@@ -15,6 +15,7 @@ crate::tests::tests![
 ];
 
 const MARK: &str = "At the starting settings";
+const ON_SLIDE: &str = "The words below are about the starting settings";
 
 /// Waits until the reader can see this text within an element, or until they cannot.
 fn wait_seen(page: &Page, within: &str, text: &str, is_seen: bool) -> Result<()> {
@@ -97,11 +98,11 @@ fn a_step_and_an_embedded_lesson_are_marked(page: &mut Page) -> Result<()> {
 
 fn a_slide_is_marked_during_a_what_if(page: &mut Page) -> Result<()> {
     page.goto(&format!("{}app.html?present#/raft?lesson=elect.3", page.url()))?;
-    wait_seen(page, ".slide-foot", MARK, false)?;
+    wait_seen(page, ".slide-foot", ON_SLIDE, false)?;
     page.key("w")?;
     page.press(".what-if-panel", "Write a value")?;
-    wait_seen(page, ".slide-foot", MARK, true)?;
+    wait_seen(page, ".slide-foot", ON_SLIDE, true)?;
     page.press(".slide-foot", "Go back")?;
-    wait_seen(page, ".slide-foot", MARK, false)?;
+    wait_seen(page, ".slide-foot", ON_SLIDE, false)?;
     page.assert_clean()
 }
