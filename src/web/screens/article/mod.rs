@@ -32,6 +32,7 @@ use figure::{Article, Figure, Spot, WithRun};
 use leptos::ev;
 use leptos::prelude::*;
 use menu::MenuLines;
+use std::cell::RefCell;
 use std::rc::Rc;
 use teaching::StepName;
 use teaching::lesson::archive;
@@ -40,6 +41,8 @@ use wasm_split_helpers::{SplitLoaderError, wasm_split};
 /// A CSS margin that shrinks the viewport to a thin band, 40% from its top. Whatever crosses this
 /// band counts as being read.
 const READING_LINE: &str = "-40% 0px -59%";
+/// The same band with all of the page above it. Whatever reaches into it has been reached.
+const REACHED: &str = "1000000px 0px -59%";
 /// A step counts as read when it has been there for this long.
 const READ_MS: u32 = 1_500;
 
@@ -199,6 +202,8 @@ fn bind_passages(article: Article, passages: Vec<Passage>) {
         figure::bind(section, Figure::new(article, *spot), *chapter);
     }
     article.last_read.set(passages.first().map(|passage| passage.spot));
+    let places = passages.iter().map(|passage| (Some(passage.spot), passage.section.clone()));
+    follow_last_reached(places.collect(), article.last_read);
 
     let frames =
         passages.iter().map(|passage| (passage.spot.place(), passage.section.find(handle::FRAME)));
@@ -209,7 +214,6 @@ fn bind_passages(article: Article, passages: Vec<Passage>) {
 fn follow_reader(article: Article, spot: Spot, section: &Bound) {
     let crosses = move |is_read: bool| {
         if is_read {
-            article.last_read.set(Some(spot));
             article.reading.set(Some(spot));
         } else if article.reading.get_untracked() == Some(spot) {
             article.reading.set(None);
@@ -227,20 +231,34 @@ fn record_progress(article: Article) {
     });
 }
 
+/// Keeps `latest` at the value of the last section that the reader has reached. That is right after
+/// a jump too, in which no section crosses the `READING_LINE`.
+fn follow_last_reached<T>(sections: Vec<(T, Bound)>, latest: State<T>)
+where
+    T: Copy + Default + PartialEq + Send + Sync + 'static,
+{
+    let reached = Rc::new(RefCell::new(vec![None; sections.len()]));
+    let first = latest.get_untracked();
+    for (index, (value, section)) in sections.into_iter().enumerate() {
+        let reached = reached.clone();
+        let update = move |is_reached: bool| {
+            reached.borrow_mut()[index] = is_reached.then_some(value);
+            let last = reached.borrow().iter().rev().find_map(|value| *value);
+            latest.set(last.unwrap_or(first));
+        };
+        in_window(&section, REACHED, Rc::new(update));
+    }
+}
+
 /// Returns the index of the chapter that is being read, and highlights it in the table of contents.
 fn follow_chapters(root: &Bound, chapters: &[Chapter]) -> State<usize> {
-    let first_on_page = chapters.iter().position(|chapter| chapter.section(root).is_some());
-    let current = State::new(first_on_page.unwrap_or(0));
+    let with_section = |(index, chapter): (usize, &Chapter)| Some((index, chapter.section(root)?));
+    let sections: Vec<_> = chapters.iter().enumerate().filter_map(with_section).collect();
+    let current = State::new(sections.first().map_or(0, |(index, _)| *index));
+    follow_last_reached(sections, current);
+
     let contents = root.try_find(handle::CONTENTS);
     for (index, chapter) in chapters.iter().enumerate() {
-        let crosses = move |is_read| {
-            if is_read {
-                current.set(index);
-            }
-        };
-        if let Some(section) = chapter.section(root) {
-            in_window(&section, READING_LINE, Rc::new(crosses));
-        }
         for link in contents.iter().flat_map(|contents| chapter.links(contents)) {
             link.attr("aria-current", move || (current.get() == index).then(|| "true".into()));
         }

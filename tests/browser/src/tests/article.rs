@@ -11,6 +11,7 @@ crate::tests::tests![
     a_guess_plays_its_variation,
     an_essays_table_follows_its_fault_and_its_rows,
     a_deeper_chapter_is_a_page_of_its_own,
+    the_menu_has_the_last_chapter_after_a_jump_to_the_end,
     a_released_address_leads_to_its_step,
     a_chapter_is_ticked_by_its_task_and_not_by_scrolling,
     a_task_is_solved_by_keyboard_and_stays_solved,
@@ -110,6 +111,14 @@ fn an_essays_table_follows_its_fault_and_its_rows(page: &mut Page) -> Result<()>
     page.wait_until(&format!("{LOST_BY_WRITE_BACK} === 0"))?;
     page.wait_gone(".alternatives input:checked")?;
     page.assert_clean()
+}
+
+fn the_menu_has_the_last_chapter_after_a_jump_to_the_end(page: &mut Page) -> Result<()> {
+    page.open("quorum.html")?;
+    page.wait_for("[data-alive] h1")?;
+    page.run("scrollTo({ top: document.body.scrollHeight, behavior: 'instant' })", &[])?;
+    page.click(".more-menu summary")?;
+    page.wait_text(".menu-group", "Which W and R should you use?")
 }
 
 fn a_deeper_chapter_is_a_page_of_its_own(page: &mut Page) -> Result<()> {
