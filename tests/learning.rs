@@ -68,8 +68,8 @@ fn a_lesson_past_a_limit_is_refused() {
 
     for (text, says) in [
         (format!("# A\n{step}{}", "a".repeat(own::MOST_BYTES)), "160,000 bytes"),
-        (LESSON.replace("#/quorum", "#/quorom"), "no explainer “quorom”"),
-        (LESSON.replace("#/quorum?", ""), "names no explainer"),
+        (LESSON.replace("#/quorum", "#/quorom"), "no topic “quorom”"),
+        (LESSON.replace("#/quorum?", ""), "names no topic"),
         (LESSON.replace("Format: 1", "Format: 3"), "newer version"),
     ] {
         let (_, why) = own::read(&text, "", &slugs()).unwrap_err();

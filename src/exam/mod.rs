@@ -243,7 +243,7 @@ impl Runnable {
 /// The message for an exercise whose topic is unknown.
 pub fn no_explainer(exercise: &Exercise) -> String {
     format!(
-        "there is no explainer “{}”; correct the exercise’s line “Run”",
+        "there is no topic “{}”; correct the exercise’s line “Run”",
         link::shorten(&exercise.topic)
     )
 }

@@ -32,7 +32,7 @@ pub fn table(table: &Alternatives, run: &Link, cells: Option<&[Cells]>) -> Html 
         let tick = handle::FAULT_SWITCH.html().attr("type", "checkbox").attr("autocomplete", "off");
         tag("label").child(tick.flag("checked", fault.is_in(run))).text(fault.label)
     });
-    let hint = tag("small").text("Results at the end of each run. Choose a row for its picture.");
+    let hint = tag("small").text("Readouts at the end of each run. Choose a row for its picture.");
     handle::ALTERNATIVES
         .div()
         .attr("aria-busy", &cells.is_none().to_string())

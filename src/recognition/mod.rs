@@ -134,8 +134,8 @@ pub fn heading(offers: &[Offer]) -> &'static str {
         [first, ..] if first.fit == Fit::Possible => {
             "We cannot tell what this is. If it is listed here, choose it:"
         }
-        [_] => "This explainer reads it:",
-        _ => "These explainers read it:",
+        [_] => "This topic reads it:",
+        _ => "These topics read it:",
     }
 }
 

@@ -40,5 +40,5 @@ fn message(slug: &str) -> String {
         Some(card) => format!("Did you mean “{}”?", card.slug),
         None => "Copy the figure’s code from Share.".into(),
     };
-    format!("Moving Parts has no explainer “{slug}”. {advice}")
+    format!("Moving Parts has no topic “{slug}”. {advice}")
 }

@@ -27,7 +27,7 @@ pub fn RelatedTopics() -> impl IntoView {
     Some(view! {
         <nav
             class="neighbours"
-            aria-label="Related explainers"
+            aria-label="Related topics"
             hidden=move || links.with(Vec::is_empty)
         >
             <div class="contents" node_ref=list />

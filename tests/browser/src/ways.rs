@@ -34,7 +34,7 @@ impl Page<'_> {
 
     fn main_tab(&self) -> Result<()> {
         let tab =
-            ".tabs:not([hidden]) :is([data-tab=Settings], [data-tab=Results], [data-tab=Sliders])";
+            ".tabs:not([hidden]) :is([data-tab=Settings], [data-tab=Readouts], [data-tab=Sliders])";
         if self.count(tab)? > 0 {
             self.click(tab)?;
         }

@@ -160,8 +160,9 @@ fn with_fixed_properties(mut exercise: Exercise) -> Result<Exercise, LineError> 
     let topic =
         in_run.or(exercise.get(Key::Explainer).map(Template::code)).unwrap_or(&exercise.topic);
     if topic.is_empty() {
-        return Err(run
-            .error("this run names no explainer; paste the whole link, such as `#/quorum?n={n}`"));
+        return Err(
+            run.error("this run names no topic; paste the whole link, such as `#/quorum?n={n}`")
+        );
     }
     exercise.topic = topic.into();
     if let Some(line) = exercise.get(Key::Takes) {

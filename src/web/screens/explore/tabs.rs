@@ -30,7 +30,7 @@ fn labelled_tabs(state: &PageState) -> Vec<(Tab, &'static str)> {
     } else if state.has_settings() {
         "Settings"
     } else {
-        "Results"
+        "Readouts"
     };
     let all = [
         (Tab::Workbench, state.extras().map_or("", |run| run.form_label())),

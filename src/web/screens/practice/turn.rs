@@ -39,7 +39,7 @@ pub fn TurnView(
         }
         .into_any(),
         None => {
-            let why = format!("There is no explainer “{}”.", link::shorten(&turn.exercise.topic));
+            let why = format!("There is no topic “{}”.", link::shorten(&turn.exercise.topic));
             view! { <Mistake title=turn.exercise.title why next /> }.into_any()
         }
     };

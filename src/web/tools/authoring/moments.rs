@@ -26,7 +26,7 @@ pub fn Moments(topic: String, until: Micros) -> impl IntoView {
         let now = page.with_untracked(|state| state.runs.now());
         let step_end = desk.with_untracked(|writing| writing.step().map_or(0, |step| step.until));
         if topic != page.topic() {
-            tell_author(page, "this step’s run is of another explainer");
+            tell_author(page, "this step’s run is of another topic");
         } else if now > step_end {
             tell_author(page, "the step ends before this moment; go back on the time line");
         } else {

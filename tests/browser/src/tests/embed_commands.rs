@@ -41,7 +41,7 @@ fn a_figure_that_cannot_start_is_a_short_message_and_has_no_state(page: &mut Pag
     equal("the state", state(page, "moving-parts")?, json!(null))?;
     page.wait_until("document.querySelector('moving-parts').offsetHeight < 100")?;
     page.frame(Some("moving-parts"))?;
-    page.wait_text("[role=alert]", "no explainer “hashring”. Did you mean “hash-ring”?")?;
+    page.wait_text("[role=alert]", "no topic “hashring”. Did you mean “hash-ring”?")?;
     equal("other content", page.count("main, header")?, 0)?;
     page.frame(None)?;
 

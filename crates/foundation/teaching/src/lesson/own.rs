@@ -76,7 +76,7 @@ fn faults_of_step(step: &DraftStep, explainers: &[&str]) -> Vec<LineError> {
         }
     } else if step.reference.is_none() && !explainers.contains(&step.topic.as_str()) {
         let name = link::shorten(&step.topic);
-        let why = format!("there is no explainer “{name}”: there are {}", explainers.join(", "));
+        let why = format!("there is no topic “{name}”: there are {}", explainers.join(", "));
         errors.push((step.line, why));
     }
 

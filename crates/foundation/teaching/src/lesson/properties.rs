@@ -146,9 +146,7 @@ fn set_run(step: &mut DraftStep, value: &str) -> Result<(), &'static str> {
     if !topic.is_empty() {
         step.topic = topic.into();
     } else if step.topic.is_empty() {
-        return Err(
-            "this run names no explainer; paste the whole link, such as `#/raft?servers=5`",
-        );
+        return Err("this run names no topic; paste the whole link, such as `#/raft?servers=5`");
     }
     step.state = query.into();
     Ok(())

@@ -289,7 +289,7 @@ impl StepRun {
 
         let topic_has_diagram = !player.diagram_placeholder().is_empty();
         if step.picture == Picture::Diagram && !topic_has_diagram {
-            faults.push("this explainer has no diagram; remove the line Picture".into());
+            faults.push("this topic has no diagram; remove the line Picture".into());
         }
         faults
     }

@@ -52,7 +52,7 @@ pub fn ChartChoice() -> impl IntoView {
             </div>
         </section>
         <section hidden=move || results().is_empty()>
-            <Heading title="Results in the chart" remark="at least one" />
+            <Heading title="Curves in the chart" remark="at least one" />
             <div class="editor-parts editor-chart-results">
                 <For
                     each=results
