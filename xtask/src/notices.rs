@@ -20,10 +20,10 @@ const STYLE: &str = "\
     h2{margin-top:2em;font-size:17px}\
     li{margin:8px 0}";
 
-/// `url` is the site's address. If it is empty, the site is taken to be at the root, since only
-/// there hosts look for `404.html`.
+/// `url` is the site's address. If it is empty, the way home is the folder of the missing page,
+/// because all pages of the site are in one folder.
 pub fn pages(url: &str) -> Files {
-    let home = if url.is_empty() { "/" } else { url };
+    let home = if url.is_empty() { "./" } else { url };
     let not_found =
         page("There is no such page", "The address may be mistyped, or cut short.", home);
     let why = "It has not been opened on this device yet. Connect, and reload it. With “Keep \
