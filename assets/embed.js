@@ -272,7 +272,7 @@ import { themeAround, watchTheme } from "./page-theme.js";
       // A message in place of the figure needs no more than its own height.
       if (this.#shadow.querySelector("p")) return;
       // A figure that has failed gives up the room that was meant for it.
-      const fixed = this.#hasFailed ? 0 : parseFloat(this.height);
+      const fixed = this.#hasFailed && !this.#shadow.querySelector("img") ? 0 : parseFloat(this.height);
       const reported = this.#frame?.className && this.#contentHeight;
       const height = fixed > 0 ? fixed : reported || this.#expectedHeight();
       Object.assign(this.style, { height: `${Math.ceil(height)}px`, minHeight: 0 });
@@ -393,6 +393,17 @@ import { themeAround, watchTheme } from "./page-theme.js";
       this.#size();
     }
 
+    /** The author's poster says more than a message, so it stays unless the reader asks why the figure has failed. */
+    #offerReason() {
+      if (this.#shadow.querySelector("a")) return;
+      const link = Object.assign(document.createElement("a"), { href: "#", textContent: "The live figure did not load. Why?" });
+      link.onclick = (event) => {
+        event.preventDefault();
+        this.#show();
+      };
+      this.#shadow.append(link);
+    }
+
     #refused() {
       if (this.#shadow.querySelector("a")) return;
       const link = document.createElement("a");
@@ -426,7 +437,8 @@ import { themeAround, watchTheme } from "./page-theme.js";
       }
       if (event === "failed") {
         this.#fail();
-        this.#show();
+        if (this.poster && this.#shadow.querySelector("img")) this.#offerReason();
+        else this.#show();
       }
       if (["height", "failed"].includes(event) && typeof detail === "number" && detail > 0 && detail < 20000) {
         this.#contentHeight = detail;

@@ -13,6 +13,7 @@ use crate::page::{Page, equal};
 crate::tests::tests![
     a_poster_holds_the_figures_place,
     a_missing_poster_leaves_the_caption_and_the_figure,
+    a_poster_outlasts_a_failed_download,
     a_changed_figure_loses_its_poster,
     a_poster_has_the_finished_chart_with_the_chosen_result,
     a_dark_poster_prints_light on [Chromium],
@@ -93,6 +94,32 @@ fn a_missing_poster_leaves_the_caption_and_the_figure(page: &mut Page) -> Result
     ensure!(page.rect("moving-parts")?[3] > 400.0, "no height is reserved");
     equal("the moment", state(page, "moving-parts")?["time"].as_f64(), Some(6.0))?;
     wait_painted(page, "moving-parts")
+}
+
+fn a_poster_outlasts_a_failed_download(page: &mut Page) -> Result<()> {
+    let SavedPoster { name, svg, code } = save_poster(page, &page.url())?;
+    // A copy of the figure's page and scripts, without the program.
+    let host = Host::new(page, &post_with(&code.replace(&page.url(), "/")))?;
+    for file in fs::read_dir(page.dist())? {
+        let file = file?;
+        let file_name = file.file_name().to_string_lossy().into_owned();
+        if file_name == "app.html" || file_name.ends_with(".js") || file_name.ends_with(".css") {
+            fs::copy(file.path(), host.folder.join(file_name))?;
+        }
+    }
+    fs::write(host.folder.join(name), svg)?;
+    page.goto(&host.server.url())?;
+    page.wait_until(&format!("{SHADOW}?.querySelector('img')?.{IS_SHOWN}"))?;
+    page.click("moving-parts")?;
+
+    let reason = format!("{SHADOW}.querySelector('a')");
+    page.wait_until(&format!("{reason}?.textContent.includes('did not load')"))?;
+    page.wait_until(&format!("{SHADOW}.querySelector('img').offsetHeight > 400"))?;
+    page.run(&format!("{reason}.click()"), &[])?;
+    page.wait_until(&format!(
+        "{SHADOW}.querySelector('iframe.ready')?.contentDocument.body.textContent
+            .includes('could not be loaded')"
+    ))
 }
 
 fn a_changed_figure_loses_its_poster(page: &mut Page) -> Result<()> {
