@@ -158,10 +158,14 @@ fn the_single_file_has_its_pictures_and_pages(page: &mut Page) -> Result<()> {
     page.wait_until(
         "[...document.querySelectorAll('.tiles img')].every(it => it.naturalWidth > 0)",
     )?;
+    page.run("addEventListener('pointerdown', () => { window.leftAt = scrollY }, true)", &[])?;
     page.click("footer a[href*=checked]")?;
     page.wait_text(".checked main", "HAProxy")?;
     page.back()?;
-    page.wait_until("scrollY > 3000 && document.querySelector('.first-screen')")?;
+    page.wait_until(
+        "leftAt > 2 * innerHeight && Math.abs(scrollY - leftAt) < 2
+            && document.querySelector('.first-screen')",
+    )?;
     page.assert_clean()
 }
 
