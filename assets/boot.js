@@ -14,7 +14,7 @@
     var namesFigure = isFramed && /^#\/\w/.test(location.hash) || /[?&]figure[.=]/.test(location.hash);
     return visit && visit.redirectCount > 0 && namesFigure ? "?embed" : "";
   }
-  if (!location.search && lostQuery()) history.replaceState(history.state, "", lostQuery() + location.hash);
+  if (/^http/.test(location.protocol) && !location.search && lostQuery()) history.replaceState(history.state, "", lostQuery() + location.hash);
 
   // The page around an embedded figure keeps its poster until the figure has painted and has its final height. A page
   // without a picture, such as an error message, gets longer to show one.
@@ -33,7 +33,7 @@
   // Tells the page around a figure how high the message is that shows in its place. It takes a timer, because a frame far
   // from the screen gets no animation frames.
   var FAILURE_CHECK_MS = 200;
-  var isFigure = window.parent !== window && /[?&]embed\b/.test(location.search);
+  var isFigure = window.parent !== window && /[?&]embed\b/.test(location.search || document.documentElement.dataset.query || "");
   function reportFailure() {
     var message = document.querySelector(".crash, .loading-problem, .note");
     if (!isFigure || document.querySelector("main:not(.opening)")) return;

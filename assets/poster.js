@@ -3,6 +3,7 @@
 // A poster is an SVG with a copy of the figure's HTML and CSS, so its text and controls are laid out as in the live
 // figure, at any width and with the reader's fonts. A canvas becomes one drawing for each width, of which a media query
 // shows the nearest. The fragment `#light` or `#dark` selects a theme. `#paper` is light, and stops a moving poster.
+import { escaped } from "./html-text.js";
 
 const PATIENCE_MS = 60_000;
 /** A measurement waits this long, because the preview comes first and the author may still be typing. */
@@ -40,6 +41,8 @@ class HiddenFigure {
     const frame = this.#frame;
     // `boot.js` takes the query from the name if a redirect has dropped it.
     Object.assign(frame, { src: address, name: new URL(address).search, inert: true, width: widths[0], height: height || 600 });
+    const page = window.movingPartsLoading.framedPage?.(address);
+    if (page) frame.srcdoc = page;
     // Browsers do not lay out a frame that is hidden or off the screen.
     Object.assign(frame.style, { position: "fixed", top: 0, left: 0, border: 0, opacity: 0, maxWidth: "none" });
     const loaded = new Promise((done) => { frame.onload = done; });
@@ -160,15 +163,14 @@ export async function figurePoster(request) {
     // In an image, a transition to another theme would never end.
     "*{transition:none!important;animation:none!important}",
   ].join("\n");
-  const svg = `<svg xmlns="http://www.w3.org/2000/svg" role="img"${rootAttributes}><title>${escaped(title)}</title>
-<style>${escaped(style)}</style><g id="light"/><g id="dark"/><g id="paper"/>${isMoving ? ROOT_ANIMATION : ""}
-<foreignObject width="100%" height="100%">${content}</foreignObject></svg>\n`;
+  const svg = [
+    `<svg xmlns="http://www.w3.org/2000/svg" role="img"${rootAttributes}><title>${escaped(title)}</title>`,
+    `<style>${escaped(style)}</style><g id="light"/><g id="dark"/><g id="paper"/>${isMoving ? ROOT_ANIMATION : ""}`,
+    `<foreignObject width="100%" height="100%">${content}</foreignObject></svg>\n`,
+  ].join("\n");
   // XML allows no control characters, even in escaped form.
   return svg.replace(/(?![\t\n\r])[\p{Control}\p{Surrogate}\ufffe\uffff]/gu, "\ufffd");
 }
-
-/** @param {string} text */
-const escaped = (text) => text.replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
 
 /** Shows the drawing for the nearest width, and shrinks it if it is too wide. @param {number[]} widths */
 function widthRules(widths) {
@@ -216,8 +218,7 @@ function keepValue(element, copy) {
  * @param {Document} page
  */
 async function usedRules(page) {
-  const links = /** @type {NodeListOf<HTMLLinkElement>} */ (page.querySelectorAll("link[rel=stylesheet]"));
-  const sheets = Array.from(links, async ({ href }) => (await fetch(href)).text());
+  const sheets = Array.from(page.styleSheets, async ({ href, ownerNode }) => (href ? (await fetch(href)).text() : ownerNode?.textContent));
   return (await Promise.all(sheets)).join("")
     .replace(/\/\*.*?\*\//gs, "")
     .replace(/([^{}]+){[^{}]*}/g, (rule, selector) => (isUsed(selector, page) ? rule : ""))

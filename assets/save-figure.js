@@ -1,7 +1,11 @@
 // Makes a figure or a lecture into one file that needs nothing else. `xtask/src/single/` has the page, and the script that opens it.
+import { escaped } from "./html-text.js";
 
-// The files that a plain figure does without.
-const EXTRAS = /^(lessons\/|lesson-|algorithm-|prediction-|panels-|charts-|\w+_extras-)/;
+// A figure carries each of these groups of files only if it can load them.
+/** Its topic's readouts, questions and lessons. */
+const EXTRAS = /^(lessons\/|\w+_extras-)/;
+/** What shows a lesson's step or a panel of the simulator. */
+const PANELS = /^(lesson|algorithm|prediction|panels|charts|lessons\/(glossary|.*--rust))-/;
 const OWN_LESSON = /^own_lesson-/;
 const OWN_FIGURE = /^own_figure-/;
 const CALCULATOR = /^calculator-/;
@@ -25,16 +29,19 @@ async function packed(name) {
   return String(reader.result).split(",")[1];
 }
 
-/** @param {string} text */
-const escaped = (text) => text.replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
-
 /** @returns {Promise<SiteFile[]>} */
 async function siteFiles() {
-  return (await load(document.querySelector("meta[name=files]")?.getAttribute("content") ?? "")).json();
+  return (await load(document.querySelector("meta[name=files]")?.getAttribute("content") ?? "files.json")).json();
 }
 
 /** Whether a figure on one of these topics may load a file. @param {SiteFile} file @param {string} topics */
 const isForFigure = ({ role, topic }, topics) => role === "figure" && (!topic || topics.split(" ").includes(topic));
+
+/** Gives a page's root element these `data-` attributes. @param {string} page @param {Record<string, string>} data */
+export function withData(page, data) {
+  const attributes = Object.entries(data).map(([name, value]) => ` data-${name}="${escaped(value)}"`);
+  return page.replace("<html", () => `<html${attributes.join("")}`);
+}
 
 /**
  * Puts files into one of the build's empty pages.
@@ -43,25 +50,40 @@ const isForFigure = ({ role, topic }, topics) => role === "figure" && (!topic ||
  */
 async function filledPage(emptyPage, needed, title, data) {
   const files = await Promise.all(needed.map(async ({ name }) => [name, await packed(name)]));
-  const page = await (await load(emptyPage?.name ?? "")).text();
-  const root = Object.entries(data).map(([name, value]) => ` data-${name}="${escaped(value)}"`);
-  return page
-    .replace("<html", () => `<html${root.join("")}`)
+  return withData(await (await load(emptyPage?.name ?? "")).text(), data)
     .replace("<title>", () => `<title>${escaped(title)} · `)
     .replace('id="files">', () => `id="files">${JSON.stringify(files)}`);
 }
 
-/** @param {SavedFigure} figure */
-export async function figureFile({ title, topics, hasExtras, hasOwnLesson, isCalculator, query, link, site }) {
+/** The empty page of a saved figure, and the files that go into it. @param {SavedFigure} figure */
+async function partsOf({ topics, hasExtras, hasOwnLesson, isCalculator, link }) {
   const all = await siteFiles();
-  const isOwnFigure = /[?&]figure[.=]/.test(link);
-  const hasChart = /[?&]figure\.chart=/.test(link);
-  // A teacher's own lesson may have steps in a calculator.
-  const hasCalculator = isCalculator || hasOwnLesson;
-  const needed = all.filter((file) => isForFigure(file, topics)).filter(({ name }) =>
-    (hasExtras || !EXTRAS.test(name)) && (hasOwnLesson || !OWN_LESSON.test(name)) && (isOwnFigure || !OWN_FIGURE.test(name))
-    && (hasChart || !CHART.test(name)) && (hasCalculator || !CALCULATOR.test(name)));
-  return filledPage(all.find(({ name }) => name.startsWith("saved-figure-")), needed, title, { figures: topics, query, link, site });
+  // An author's own figure has a picture and controls, and neither panels nor a calculator's text.
+  const isOwnFigure = /[?&]figure[.=]/.test(link) && !/[?&]lesson(-text)?=/.test(link);
+  const groups = new Map([
+    [EXTRAS, hasExtras],
+    [PANELS, hasExtras && !isOwnFigure],
+    [OWN_LESSON, hasOwnLesson],
+    [OWN_FIGURE, isOwnFigure],
+    // A teacher's own lesson may have steps in a calculator.
+    [CALCULATOR, (isCalculator || hasOwnLesson) && !isOwnFigure],
+    [CHART, /[?&]figure\.chart=/.test(link)],
+  ]);
+  const isLoaded = (/** @type {string} */ name) => [...groups].every(([group, isUsed]) => isUsed || !group.test(name));
+  const needed = all.filter((file) => isForFigure(file, topics) && isLoaded(file.name));
+  return { emptyPage: all.find(({ name }) => name.startsWith("saved-figure-")), needed };
+}
+
+/** @param {SavedFigure} figure */
+export async function figureFile(figure) {
+  const [{ emptyPage, needed }, { title, topics, query, link, site }] = [await partsOf(figure), figure];
+  return filledPage(emptyPage, needed, title, { figures: topics, query, link, site });
+}
+
+/** About how large that file is, without making it. Base 64 writes 3 bytes as 4. @param {SavedFigure} figure */
+export async function figureBytes(figure) {
+  const { emptyPage, needed } = await partsOf(figure);
+  return needed.reduce((sum, { gzip }) => sum + gzip * 4 / 3, emptyPage?.bytes ?? 0);
 }
 
 /** @param {SavedLecture} lecture */

@@ -27,6 +27,8 @@ if (siteStyle && !isFigure) document.head.append(Object.assign(document.createEl
 
 /** @param {SavedFigure} figure */
 window.movingPartsLoading.figureFile = async (figure) => (await import("./save-figure.js")).figureFile(figure);
+/** @param {SavedFigure} figure */
+window.movingPartsLoading.figureBytes = async (figure) => (await import("./save-figure.js")).figureBytes(figure);
 /** @param {SavedLecture} lecture */
 window.movingPartsLoading.lectureFile = async (lecture) => (await import("./save-figure.js")).lectureFile(lecture);
 /** @param {PosterRequest} figure */

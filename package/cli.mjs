@@ -13,8 +13,8 @@ import { copyFigures, copySite } from "./files.mjs";
 
 const SITE = fileURLToPath(new URL("../dist/", import.meta.url));
 const USAGE = `moving-parts copy FOLDER        puts the files into your site, such as public/figures
-  --only kafka,quorum           only what the figures of these explainers need
-moving-parts serve [--port N]   shows all explainers on http://127.0.0.1:8000`;
+  --only kafka,quorum           only what the figures of these topics need
+moving-parts serve [--port N]   shows all topics on http://127.0.0.1:8000`;
 
 /** @type {Record<string, string>} */
 const MEDIA_TYPES = {

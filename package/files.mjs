@@ -4,6 +4,8 @@
 import { cpSync, existsSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
+import { figuresPage, filesOfFigures, listNameIn, topicsOf } from "./figures.mjs";
+
 /** Marks a page that shows only figures, and names their explainers. */
 const FIGURES = /<html data-figures="([^"]*)"/;
 
@@ -36,30 +38,21 @@ export function copySite(site, folder) {
  */
 export function copyFigures(site, folder, wanted) {
   const page = readFileSync(join(site, "app.html"), "utf8");
-  const list = page.match(/files-\w+\.json/)?.[0] ?? "files.json";
+  const list = listNameIn(page);
   const all = /** @type {SiteFile[]} */ (JSON.parse(readFileSync(join(site, list), "utf8")));
-  const known = [...new Set(all.flatMap(({ topic }) => topic ?? []))].sort();
+  const known = topicsOf(all);
   const unknown = wanted.find((slug) => !known.includes(slug));
-  if (unknown !== undefined) throw new Error(`There is no explainer “${unknown}”. Choose from: ${known.join(", ")}.`);
+  if (unknown !== undefined) throw new Error(`There is no topic “${unknown}”. Choose from: ${known.join(", ")}.`);
   const earlier = earlierCopy(folder);
   if (!earlier) throw new Error(`${folder} has the whole site, which posts may need. Leave out --only, or choose a new folder.`);
 
   const slugs = [...new Set([...earlier, ...wanted])];
-  /** @param {SiteFile} file */
-  const isNeeded = ({ name, role, topic }) => ["figure", "frame", "post"].includes(role)
-    && (topic ? slugs.includes(topic) : !name.startsWith("cards/"));
-  const needed = all.filter(isNeeded);
+  const needed = filesOfFigures(all, slugs);
   for (const { name } of needed) cpSync(join(site, name), join(folder, name));
   writeFileSync(join(folder, list), JSON.stringify(needed));
 
-  const absent = all.filter((file) => !isNeeded(file));
-  const lines = page.split("\n").filter((line) => !/property="og:|rel="canonical"/.test(line));
-  const bare = lines.filter((line) => !absent.some(({ name }) => line.includes(`"${name}"`))).join("\n");
-  // A build with `--url` names the whole site, so that figures can link to it.
-  const whole = page.match(/rel="canonical" href="(http[^"]*)"/)?.[1] ?? "";
   /** @param {string} slug */
-  const pageOf = (slug) => bare.replace("<html", () =>
-    `<html data-figures="${slugs.join(" ")}" data-query="?embed" data-link="#/${slug}" data-site="${whole}"`);
+  const pageOf = (slug) => figuresPage(page, all, slugs, slug);
   for (const name of ["index", "app"]) writeFileSync(join(folder, `${name}.html`), pageOf(slugs[0]));
   for (const slug of slugs) writeFileSync(join(folder, `${slug}.html`), pageOf(slug));
   return slugs;

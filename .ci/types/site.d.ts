@@ -12,6 +12,10 @@ interface SiteFile {
   topic: string | null;
 }
 
+/** Gives the content of a file that is inside the page. Its name has no hash. */
+type ReadFile = (name: string) => FileContent | Promise<FileContent>;
+type FileContent = Uint8Array<ArrayBuffer> | undefined;
+
 /** A wish is `all`, `front`, `core`, `rest` (the other files of no topic), `topic/SLUG` or `file/NAME`. */
 interface WorkerRequest {
   call: "keep" | "measure" | "forget";

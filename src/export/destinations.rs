@@ -16,8 +16,6 @@ pub enum Form {
     Iframe,
     /// The figure as one file, and a frame that shows it.
     File,
-    /// A frame that shows the figure from the single file.
-    SingleFile,
     /// The address of the figure alone, for a site that makes the frame itself.
     Address,
     /// A picture that links to the run.
@@ -42,14 +40,6 @@ impl Form {
         !matches!(self, Form::Markdown | Form::PictureAndLink)
     }
 
-    /// The nearest form that needs nothing but the single file.
-    pub fn with_single_file(self) -> Form {
-        match self {
-            Form::Element | Form::Shortcode | Form::Iframe | Form::File => Form::SingleFile,
-            other => other,
-        }
-    }
-
     /// What the author pastes. `file_stem` names the saved figure or picture, without its
     /// extension.
     pub fn code(
@@ -69,7 +59,6 @@ impl Form {
                 let in_file = Figure { page, fragment: "", frame: &Frame::default(), ..*figure };
                 placeholder.fit_iframe(in_file.iframe_of_file(), figure)
             }
-            Form::SingleFile => figure.iframe_of_file(),
             Form::Address => figure.source(),
             Form::Markdown => match picture {
                 MarkdownPicture::Png => figure.markdown(Some(&format!("{file_stem}.png"))),
@@ -113,8 +102,8 @@ pub const DESTINATIONS: [Destination; 16] = [
     Destination {
         name: "A file, for any host or a disk",
         form: Form::File,
-        advice: "The file has 1 to 2 MB, needs no other site, and never changes. Open it as it \
-                 is, or put it beside your page and paste the code.",
+        advice: "The file needs no other site, and never changes. Open it as it is, or put it \
+                 beside your page and paste the code.",
     },
     Destination {
         name: "Hugo",
@@ -230,6 +219,17 @@ pub fn gif_warning(frames: usize, bytes: u64) -> Option<String> {
     Some(format!(
         "dev.to rejects a GIF over {limit}: for that site, choose a shorter range or {remedy}."
     ))
+}
+
+/// Browsers read an SVG on the page's own thread. One of 13 MB has blocked a page for 2 s.
+const LARGE_SVG_BYTES: u64 = 2_000_000;
+
+/// A sentence that says why an animated SVG is too large for a page, and what to change.
+pub fn svg_warning(bytes: u64) -> Option<&'static str> {
+    (bytes > LARGE_SVG_BYTES).then_some(
+        "An SVG of this size makes its page stall while it loads: choose a shorter range, a \
+         higher speed or a video.",
+    )
 }
 
 #[cfg(test)]

@@ -1,6 +1,7 @@
 //! What an embed code says about the time before its figure has loaded: the poster, and the height
 //! to reserve.
 
+use super::hosted;
 use link::snippet::Figure;
 
 /// The widths of a post's column on a phone and on a laptop, in pixels.
@@ -60,6 +61,9 @@ impl Placeholder {
 
     fn attributes(&self, figure: &Figure) -> String {
         let mut attributes = String::new();
+        if hosted::is_downloaded_page(figure.page) {
+            attributes += &format!(" src=\"{}\"", escape_attribute(figure.page));
+        }
         if let Some(poster) = &self.poster {
             attributes += &format!(" poster=\"{}\"", escape_attribute(poster));
             // Hugo does not take parameters with and without a value in one call.
@@ -101,7 +105,7 @@ impl Placeholder {
 
     /// An invisible image as high as the figure will be.
     fn spacer(&self, figure: &Figure) -> Option<String> {
-        let url = escape_attribute(figure.page.trim_end_matches(|letter| letter != '/')) + BLANK;
+        let url = escape_attribute(hosted::folder_of(figure.page)) + BLANK;
         let (_, phone_height) = self.size(figure, PHONE_WIDTH)?;
         let (_, column_height) = self.size(figure, COLUMN_WIDTH)?;
         let on_phone = source(&format!("{WITH_SCRIPTS} and {ON_PHONE}"), &url, (1, phone_height));

@@ -125,6 +125,39 @@ pub fn is_listed(name: &str) -> bool {
     !UNLISTED.iter().any(|start| name.starts_with(start))
 }
 
+/// The single file needs no pictures for link previews, for an installed app, or for a topic's
+/// default figure: a figure from there has its author's poster.
+pub fn is_in_single_file(name: &str) -> bool {
+    let is_left_out = ["cards/", "icons/", "posters/"].iter().any(|it| name.starts_with(it));
+    is_listed(name) && (!is_left_out || name == "posters/blank.svg")
+}
+
+/// The order of the files in the single file, which unpacks from its start as far as it has to.
+#[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Urgency {
+    /// What the front page, an article or a simulator needs, whatever its topic.
+    AnyTopic,
+    HeadlineTopic,
+    /// The modules of editors, exams and the like.
+    Tool,
+    OtherTopic,
+}
+
+/// `name` has no hash.
+pub fn urgency(name: &str, slugs: &[&str]) -> Urgency {
+    let (role, topic) = purpose(name, slugs);
+    if is_for_front_page(name, topic) || name.starts_with("thumbnails/") {
+        return Urgency::AnyTopic;
+    }
+    let is_tool = role == Role::Site && name.ends_with(".wasm") && !SIMULATOR.contains(&name);
+    match topic {
+        None if is_tool => Urgency::Tool,
+        None => Urgency::AnyTopic,
+        Some(slug) if HEADLINES.contains(&slug) => Urgency::HeadlineTopic,
+        Some(_) => Urgency::OtherTopic,
+    }
+}
+
 /// The digests of the HTML pages, taken before hashed file names are written into them. A page thus
 /// counts as unchanged if only the files that it refers to have changed.
 pub fn page_digests(files: &Files) -> BTreeMap<String, String> {
@@ -205,6 +238,13 @@ mod tests {
                 .all(of)
         );
         assert!(!["thumbnails/raft.svg", "kafka.wasm", "screens.wasm"].into_iter().any(of));
+    }
+
+    #[test]
+    fn the_single_file_begins_with_what_the_front_page_needs() {
+        let mut names = ["raft.wasm", "editor.wasm", "kafka.wasm", "thumbnails/raft.svg"];
+        names.sort_by_key(|name| urgency(name, &["kafka", "raft"]));
+        assert_eq!(names, ["thumbnails/raft.svg", "kafka.wasm", "editor.wasm", "raft.wasm"]);
     }
 
     #[test]

@@ -123,11 +123,6 @@ fn ensure_not_merged(chunks: &BTreeMap<String, Vec<u8>>) -> Result<()> {
 }
 
 impl App {
-    /// The scripts, and the whole app in one file.
-    pub fn whole(&self) -> Result<Files> {
-        self.files(&self.program.plan_single_file(), &Modules::new())
-    }
-
     /// The scripts, and a file for each module.
     pub fn in_modules(&self) -> Result<(Files, Modules)> {
         let files_of = |module: &str| {

@@ -175,16 +175,12 @@ fn release(options: &Options) -> Result<(Site, sizes::Report)> {
     });
     let app = app?;
     let pages = pages.map_err(|_| anyhow!("writing the pages panicked"))??;
-    thread::scope(|scope| {
-        let single_file =
-            options.single_file.then(|| scope.spawn(|| single_file(&app, &pages, options)));
-        let (mut site, report) = assemble(&app, pages.clone(), options)?;
-        if let Some(file) = single_file {
-            let file = file.join().map_err(|_| anyhow!("making the single file panicked"))??;
-            site.files.insert(single::NAME.into(), file.into_bytes());
-        }
-        Ok((site, report))
-    })
+    let (mut site, report) = assemble(&app, pages, options)?;
+    if options.single_file {
+        let file = single::file(&site.files, &options.addresses, &Packer::compile()?)?;
+        site.files.insert(single::NAME.into(), file.into_bytes());
+    }
+    Ok((site, report))
 }
 
 /// All files of a release besides the compiled app: pages, posters and assets.
@@ -295,14 +291,6 @@ fn assemble(
     site.files.extend(figures);
     file_list::add(&mut site, &toolchain::topics(), &page_digests, &gzip)?;
     Ok((site, report))
-}
-
-fn single_file(app: &modules::App, pages: &Files, options: &Options) -> Result<String> {
-    single::file(
-        &pages.clone().into_iter().chain(app.whole()?).collect(),
-        &options.addresses,
-        &Packer::compile()?,
-    )
 }
 
 /// Refuses a folder with files that are not an earlier build, because the new build deletes the

@@ -2,7 +2,7 @@
 //!
 //! `boot.js` recovers when a new version of the site has replaced the files of the open page.
 //! `save-figure.js` saves a figure or a lecture as one HTML file. `poster.js` makes a figure's
-//! poster.
+//! poster. `.ci/types/window.d.ts` lists the functions.
 
 use super::browser::field;
 use super::owned::listen;
@@ -74,21 +74,15 @@ pub fn take_note() -> Option<u8> {
     Some(note as u8)
 }
 
-/// A saved figure is assembled from the program's modules. Only a hosted release build is split
-/// into modules, and its list of files has a hash in its name.
-pub fn can_save_figures() -> bool {
-    function("figureFile").is_some()
-        && super::browser::meta("files").is_some_and(|name| name != "files.json")
+/// A saved figure or lecture is assembled from the program's modules, and a development build is
+/// not split into modules.
+pub fn can_save_files() -> bool {
+    function("figureFile").is_some() && !cfg!(feature = "development")
 }
 
 /// The HTML of a saved figure. `figure` is a `SavedFigure` of `.ci/types/site.d.ts`.
 pub async fn figure_file(figure: &JsValue) -> Option<String> {
     ask("figureFile", figure).await?.as_string()
-}
-
-/// The single-file build can save lectures too, by saving a copy of itself.
-pub fn can_save_lectures() -> bool {
-    function("lectureFile").is_some() && (super::site::is_single_file() || can_save_figures())
 }
 
 /// The HTML of the file for students. `lecture` is a `SavedLecture` of `.ci/types/site.d.ts`.

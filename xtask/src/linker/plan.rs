@@ -94,12 +94,6 @@ impl Program {
         files.into_iter().map(|file| file.name).collect()
     }
 
-    /// Plans one WebAssembly file that has all functions and constants of the app.
-    pub fn plan_single_file(&self) -> Vec<File> {
-        let constants: BTreeSet<String> = self.chunks.keys().cloned().collect();
-        vec![File { name: APP.into(), functions: self.functions_of(&constants), constants }]
-    }
-
     /// A file for each module, the main module first.
     pub fn in_modules(&self, modules: &ModuleChunks) -> Vec<File> {
         let app = BTreeSet::from([APP.to_string()]);

@@ -121,14 +121,12 @@ fn code_is_in_the_main_module_if_a_figure_would_load_it_anyway() {
             contents.push(format!("{}: {}", file.name, names.join(" ")));
         }
         assert_eq!(contents.join("; "), expected);
-        for files in [files, program.plan_single_file()] {
-            for (name, module) in write::modules(&program, &files).unwrap() {
-                assert_eq!(
-                    wasmparser::validate(&module).err().map(|why| why.to_string()),
-                    None,
-                    "{name}"
-                );
-            }
+        for (name, module) in write::modules(&program, &files).unwrap() {
+            assert_eq!(
+                wasmparser::validate(&module).err().map(|why| why.to_string()),
+                None,
+                "{name}"
+            );
         }
     }
 }
@@ -163,7 +161,7 @@ fn no_function_has_seven_more_parameters_than_results() {
     module.section(code.function(&body));
     let module = module.finish();
     let program = Program::read(&module, module.clone(), &BTreeMap::new()).unwrap();
-    let written = write::modules(&program, &program.plan_single_file()).unwrap();
+    let written = write::modules(&program, &program.in_modules(&BTreeMap::new())).unwrap();
     let known = wasmparser::validate(&written["app_bg.wasm"]).unwrap();
     let of = known[known.as_ref().core_type_at_in_module(0)].unwrap_func();
     assert_eq!((of.params().len(), of.results().len()), (10, 4));

@@ -1,7 +1,10 @@
 // Unpacks LZMA without a header, with lc 3, lp 0 and pb 0.
 
-/** @param {Uint8Array} src @param {number} size */
-export const unpacked = (src, size) => {
+/**
+ * Gives a function that goes on unpacking until the output, of `size` bytes in all, is filled up to a position.
+ * @param {Uint8Array} src @param {number} size
+ */
+export const unpacker = (src, size) => {
   const out = new Uint8Array(size);
   /** @param {number} n */
   const odds = (n) => new Uint16Array(n).fill(1024);
@@ -67,7 +70,8 @@ export const unpacked = (src, size) => {
     if (!bit(choice, 0)) return tree(low, 3);
     return bit(choice, 1) ? 16 + tree(high, 8) : 8 + tree(middle, 3);
   };
-  while (at < size) {
+  // Unpacks one byte, or one repetition of earlier bytes.
+  const step = () => {
     if (!bit(isMatch, state)) {
       const base = 0x300 * ((at ? out[at - 1] : 0) >>> 5);
       let m = 1;
@@ -84,7 +88,7 @@ export const unpacked = (src, size) => {
       while (m < 256) m = m << 1 | bit(literal, base + m);
       out[at++] = m;
       state = state < 4 ? 0 : state < 10 ? state - 3 : state - 6;
-      continue;
+      return;
     }
     let count;
     if (bit(isRep, state)) {
@@ -93,7 +97,7 @@ export const unpacked = (src, size) => {
           state = state < 7 ? 9 : 11;
           out[at] = out[at - rep0 - 1];
           at++;
-          continue;
+          return;
         }
       } else {
         let far = rep1;
@@ -126,6 +130,10 @@ export const unpacked = (src, size) => {
       }
     }
     for (count += 2; count > 0; count--, at++) out[at] = out[at - rep0 - 1];
-  }
-  return out;
+  };
+  /** @param {number} end */
+  return (end) => {
+    while (at < end) step();
+    return out;
+  };
 };

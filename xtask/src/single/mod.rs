@@ -1,8 +1,9 @@
 //! Pages that have the program inside, and open from a disk: the single file with the whole app,
 //! and a saved figure or lecture.
 
+use std::collections::BTreeSet;
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, ensure};
 use base64::Engine;
@@ -11,18 +12,31 @@ use sha2::{Digest, Sha256};
 
 use crate::hashing::{hashed_name, without_hash};
 use crate::packer::Packer;
-use crate::site::{ALGORITHM_STYLE, Addresses, Files, PRACTICE_STYLE, SITE_STYLE, STYLE};
-use crate::{glue, licences};
+use crate::site::{
+    ALGORITHM_STYLE, Addresses, BARE_PAGE, Files, PRACTICE_STYLE, SITE_STYLE, STYLE,
+};
+use crate::{file_list, glue, licences, toolchain};
 
 pub const NAME: &str = "moving-parts.html";
 /// The pages of a saved figure and a saved lecture, before `assets/save-figure.js` has put files
-/// into them. Each has its name and its style sheets.
-const EMPTY_PAGES: [(&str, &[&str]); 2] =
-    [("saved-figure.txt", &[STYLE, ALGORITHM_STYLE]), ("saved-lecture.txt", &[STYLE, SITE_STYLE])];
+/// into them.
+const FIGURE: EmptyPage = EmptyPage { name: "saved-figure.txt", sheets: &[STYLE, ALGORITHM_STYLE] };
+const LECTURE: EmptyPage = EmptyPage { name: "saved-lecture.txt", sheets: &[STYLE, SITE_STYLE] };
 
-/// Makes the single file from `files`, whose names have no hashes yet.
-pub fn file(files: &Files, addresses: &Addresses, packer: &Packer) -> Result<String> {
-    let packed_files = packed_files(files);
+struct EmptyPage {
+    name: &'static str,
+    sheets: &'static [&'static str],
+}
+
+impl EmptyPage {
+    fn code(&self, site: &Files) -> Result<Code> {
+        Code::new(site, script("xtask/src/single/figure.js")?, self.sheets)
+    }
+}
+
+/// Makes the single file, which has the files of the finished `site` inside.
+pub fn file(site: &Files, addresses: &Addresses, packer: &Packer) -> Result<String> {
+    let packed_files = packed_files(site);
     let list: Vec<(&String, usize)> =
         packed_files.iter().map(|(name, bytes)| (*name, bytes.len())).collect();
     let contents: Vec<&[u8]> = packed_files.iter().map(|(_, bytes)| &bytes[..]).collect();
@@ -35,8 +49,9 @@ pub fn file(files: &Files, addresses: &Addresses, packer: &Packer) -> Result<Str
             ("const BYTES = 0;", format!("const BYTES = {};", packed.len())),
         ],
     )?;
-    let page =
-        page(files, program, &printable(&packed), &[STYLE, SITE_STYLE, PRACTICE_STYLE], addresses)?;
+    let code = Code::new(site, program, &[STYLE, SITE_STYLE, PRACTICE_STYLE])?;
+    // The editor's preview is a figure's page in a frame, which inherits this page's policy.
+    let page = page(site, &code, &[&FIGURE.code(site)?], &printable(&packed), addresses)?;
     Ok(with_site(page, &addresses.url))
 }
 
@@ -51,25 +66,31 @@ fn with_site(page: String, url: &str) -> String {
 /// The pages that the browser fills when it saves a figure or a lecture, with hashes in their
 /// names.
 pub fn empty_pages(files: &Files, addresses: &Addresses) -> Result<Files> {
-    let empty_page = |(name, sheets): (&str, &[&str])| {
-        let page =
-            page(files, script("xtask/src/single/figure.js")?, "", sheets, addresses)?.into_bytes();
-        Ok((hashed_name(name, &page), page))
+    let empty_page = |empty: EmptyPage| {
+        let page = page(files, &empty.code(files)?, &[], "", addresses)?.into_bytes();
+        Ok((hashed_name(empty.name, &page), page))
     };
-    EMPTY_PAGES.into_iter().map(empty_page).collect()
+    [FIGURE, LECTURE].into_iter().map(empty_page).collect()
 }
 
 /// Reads a script without its comments, and puts the scripts that it imports in place of their
-/// imports.
+/// first imports.
 pub fn script(path: impl AsRef<Path>) -> Result<String> {
-    let path = path.as_ref();
-    let text =
-        fs::read_to_string(path).with_context(|| format!("could not read {}", path.display()))?;
+    with_imports(path.as_ref(), &mut BTreeSet::new())
+}
+
+/// Gives nothing for a script that is among those `seen`.
+fn with_imports(path: &Path, seen: &mut BTreeSet<PathBuf>) -> Result<String> {
+    let unreadable = || format!("could not read {}", path.display());
+    if !seen.insert(path.canonicalize().with_context(unreadable)?) {
+        return Ok(String::new());
+    }
+    let text = fs::read_to_string(path).with_context(unreadable)?;
     let mut out = String::new();
     for line in glue::without_comments(&text)?.lines() {
         let imported_file = line.strip_prefix("import ").and_then(|rest| rest.split('"').nth(1));
         match imported_file {
-            Some(name) => out += &script(path.with_file_name(name))?,
+            Some(name) => out += &with_imports(&path.with_file_name(name), seen)?,
             None => out += &format!("{}\n", line.trim_start_matches("export ")),
         }
     }
@@ -90,35 +111,60 @@ pub fn policy_hash(text: &str) -> String {
     format!("'sha256-{}'", STANDARD.encode(Sha256::digest(text)))
 }
 
-/// `packed` is the text from which `program` takes the app's files.
-fn page(
-    files: &Files,
+/// The text of one of the site's files. `name` has no hash.
+fn text<'a>(site: &'a Files, name: &str) -> Result<&'a str> {
+    let file = site.iter().find(|(known, _)| without_hash(known) == name);
+    Ok(std::str::from_utf8(file.with_context(|| format!("there is no {name}"))?.1)?)
+}
+
+/// A page's inline script and style sheet.
+struct Code {
     program: String,
+    style: String,
+}
+
+impl Code {
+    /// Puts the site's scripts into `program`, and joins the style sheets.
+    fn new(site: &Files, program: String, sheets: &[&str]) -> Result<Code> {
+        let marks = [
+            ("void \"LOADER\";", loader(text(site, "loader.js")?)?),
+            ("void \"APP\";", app(text(site, "app.js")?)?),
+        ];
+        Ok(Code {
+            program: format!("\"use strict\";\n{}", filled(program, marks)?),
+            style: sheets.iter().map(|name| text(site, name)).collect::<Result<_>>()?,
+        })
+    }
+}
+
+/// `framed` is the code of the pages that this one shows in frames. `packed` is the text from which
+/// the program takes the app's files.
+fn page(
+    site: &Files,
+    code: &Code,
+    framed: &[&Code],
     packed: &str,
-    sheets: &[&str],
     addresses: &Addresses,
 ) -> Result<String> {
-    let text = |name: &str| -> Result<&str> {
-        let file = files.iter().find(|(known, _)| without_hash(known) == name);
-        Ok(std::str::from_utf8(file.with_context(|| format!("there is no {name}"))?.1)?)
+    let (program, style) = (&*code.program, &*code.style);
+    let allowed = |part: fn(&Code) -> &str| {
+        let hashes = framed.iter().chain([&code]).map(|code| policy_hash(part(code)));
+        hashes.collect::<Vec<_>>().join(" ")
     };
-    let marks = [
-        ("void \"LOADER\";", loader(text("loader.js")?)?),
-        ("void \"APP\";", app(text("app.js")?)?),
-    ];
-    let program = format!("\"use strict\";\n{}", filled(program, marks)?);
-    let style = sheets.iter().map(|name| text(name)).collect::<Result<String>>()?;
-    let boot = text("boot.js")?;
-    let style = &*style;
-    let licences = text(licences::NAME)?;
-    for (name, text) in
-        [("a script", &*program), ("boot.js", boot), (STYLE, style), (licences::NAME, licences)]
-    {
-        let text = text.to_lowercase();
-        let breaks_page = ["</script", "<!--", "</style"].iter().any(|tag| text.contains(tag));
-        ensure!(!breaks_page, "{name} contains a tag that would end its element too early");
+    let boot = text(site, "boot.js")?;
+    let licences = text(site, licences::NAME)?;
+    for (name, element, text) in [
+        ("the program", "script", program),
+        ("boot.js", "script", boot),
+        (STYLE, "style", style),
+        (licences::NAME, "script", licences),
+    ] {
+        // After `<!--`, even an opening tag changes where a script ends.
+        let (text, tags) = (text.to_lowercase(), [format!("<{element}"), format!("</{element}")]);
+        let breaks_page = tags.iter().any(|tag| text.contains(tag));
+        ensure!(!breaks_page, "{name} contains a tag that would move the end of its element");
     }
-    let icon = format!("data:image/svg+xml;base64,{}", STANDARD.encode(text("icon.svg")?));
+    let icon = format!("data:image/svg+xml;base64,{}", STANDARD.encode(text(site, "icon.svg")?));
     Ok(format!(
         "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n\
          <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n\
@@ -135,31 +181,29 @@ fn page(
          <script type=\"text/plain\" id=\"files\">\n{packed}</script>\n\
          <script type=\"module\" id=\"program\">{program}</script>\n<script>{boot}</script>\n\
          <script type=\"text/plain\" id=\"licences\">{licences}</script>\n</body>\n</html>\n",
-        policy_hash(&program),
+        allowed(|code| &code.program),
         policy_hash(boot),
-        policy_hash(style),
+        allowed(|code| &code.style),
         addresses.repository.trim_end_matches('/'),
     ))
 }
 
-/// The files that the app fetches. Articles come without their placeholder pictures (`stills/`).
-/// Their other pictures have no URL in a single file, so `src` becomes `data-src`, and the app
-/// fetches those as well.
-fn packed_files(files: &Files) -> Vec<(&String, Vec<u8>)> {
+/// The files that the app fetches, and those that an author downloads for a figure. The pictures of
+/// articles have no URL in a single file, so `src` becomes `data-src`, and the app fetches them.
+fn packed_files(site: &Files) -> Vec<(&String, Vec<u8>)> {
     let mut packed = Vec::new();
-    for (name, bytes) in files {
-        let is_picture =
-            ["thumbnails/", "charts/", "front/"].iter().any(|folder| name.starts_with(folder));
-        let is_text = name.ends_with(".txt") && name != licences::NAME;
-        if is_picture || is_text || name.ends_with(".wasm") {
-            packed.push((name, bytes.clone()));
-        } else if name.ends_with(".html") {
+    for (name, bytes) in site.iter().filter(|(name, _)| file_list::is_in_single_file(name)) {
+        if name.ends_with(".html") && name != BARE_PAGE {
             let page = String::from_utf8_lossy(bytes)
                 .replace(" src=\"", " data-src=\"")
                 .replace(" srcset=\"", " data-srcset=\"");
             packed.push((name, page.into_bytes()));
+        } else {
+            packed.push((name, bytes.clone()));
         }
     }
+    let slugs = toolchain::topics();
+    packed.sort_by_cached_key(|(name, _)| file_list::urgency(&without_hash(name), &slugs));
     packed
 }
 

@@ -1,8 +1,11 @@
-// The script of the single file. The build has joined all files of the app, compressed them, and written them as text:
+// The script of the single file. The build has joined the files of the site, compressed them, and written them as text:
 // each 13 bits are two of 93 characters.
+import { figureHeights, figurePoster } from "../../../assets/poster.js";
+import { figureBytes, figureFile, lectureFile, withData } from "../../../assets/save-figure.js";
+import { figuresPage, filesOfFigures, listNameIn, topicsOf } from "../../../package/figures.mjs";
 import { fitIntoPage } from "./framed.js";
-import { unpacked } from "./lzma.js";
-import { run } from "./runtime.js";
+import { unpacker } from "./lzma.js";
+import { run, withoutHash } from "./runtime.js";
 
 /** @type {[name: string, size: number][]} */
 const LIST = [];
@@ -24,28 +27,51 @@ const bytesOf = (text) => {
   return out;
 };
 
-/**
- * A copy of this file that opens as the slides of a lecture.
- * @param {HTMLElement} root The page before the app has changed it, without its files.
- * @param {string} files @param {SavedLecture} lecture
- */
-const lectureFile = (root, files, { title, topics, link, site }) => {
-  const copy = /** @type {HTMLElement} */ (root.cloneNode(true));
-  Object.assign(copy.dataset, { figures: topics, query: "?present", link, site });
-  copy.querySelector("title")?.prepend(`${title} · `);
-  const place = Object.assign(document.createElement("script"), { type: "text/plain", id: "files", textContent: files });
-  copy.querySelector("#program")?.before(place);
-  return `<!doctype html>\n${copy.outerHTML}`;
+/** Unpacks only as far as the files that are asked for. @param {string} text */
+const readerOf = (text) => {
+  let end = 0;
+  const places = new Map(LIST.map(([name, size]) => [withoutHash(name), [end, end += size]]));
+  const unpack = unpacker(bytesOf(text), end);
+  /** @param {string} name */
+  return (name) => {
+    const [from, to] = places.get(withoutHash(name)) ?? [];
+    return to === undefined ? undefined : unpack(to).slice(from, to);
+  };
 };
 
-run(async (text) => {
-  const root = document.documentElement;
-  const untouched = /** @type {HTMLElement} */ (root.cloneNode(true));
-  window.movingPartsLoading.lectureFile = async (lecture) => lectureFile(untouched, text, lecture);
+/** What the figure editor needs where there is no server. @param {ReturnType<typeof readerOf>} readFile */
+const forEditor = (readFile) => {
+  /** @param {string} name */
+  const textOf = (name) => new TextDecoder().decode(readFile(name));
+  /** @returns {SiteFile[]} */
+  const listed = () => JSON.parse(textOf("files.json"));
+  // Each build has its own page, so that a later download leaves the figures of earlier posts as they are.
+  const pageName = () => listNameIn(textOf("app.html")).replace("files", "figure").replace(".json", ".html");
+  return {
+    pageName,
+    /** @param {string} address */
+    framedPage(address) {
+      const { search, hash } = new URL(address);
+      return withData(textOf("saved-figure.txt"), { figures: topicsOf(listed()).join(" "), query: search, link: hash, site: "" });
+    },
+    /** @param {string} topics @returns {[string, Uint8Array][]} */
+    figureFolder(topics) {
+      const [all, slugs] = [listed(), topicsOf(listed())];
+      // The page is the same for all topics, so that downloads can be unpacked over each other.
+      const page = figuresPage(textOf("app.html"), all, slugs, slugs[0]);
+      const files = filesOfFigures(all, topics.split(" ")).filter(({ name }) => name !== "app.html").flatMap(({ name }) => {
+        const bytes = readFile(name);
+        return bytes ? [/** @type {[string, Uint8Array]} */ ([name, bytes])] : [];
+      });
+      return [[pageName(), new TextEncoder().encode(page)], ...files];
+    },
+  };
+};
+
+run((text) => {
+  const readFile = readerOf(text);
+  const saving = { figureBytes, figureFile, lectureFile, figureHeights, figurePoster };
+  Object.assign(window.movingPartsLoading, { readFile, ...saving, ...forEditor(readFile) });
   fitIntoPage();
-  // The figure editor tells authors how much their readers will download.
-  root.dataset.bytes = String(text.length + root.outerHTML.length);
-  const all = unpacked(bytesOf(text), LIST.reduce((sum, [, size]) => sum + size, 0));
-  let end = 0;
-  return LIST.map(([name, size]) => [name, all.subarray(end, end += size)]);
+  return readFile;
 });

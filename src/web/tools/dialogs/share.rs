@@ -22,7 +22,7 @@ pub fn ShareDialog() -> impl IntoView {
         {own_lesson.map(|lesson| view! { <LessonFiles lesson /> })}
         {has_link.then(|| view! { <SharedLink is_own_lesson=own_lesson.is_some() /> })}
         {(!frame::embedded()).then(EditorButton)}
-        <ExportPanel />
+        <ExportPanel theme=browser::theme() />
     }
 }
 

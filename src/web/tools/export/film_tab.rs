@@ -237,8 +237,11 @@ fn save(export: Export, film: &Film) -> String {
     let name = export.file_name(&format!(".{}", film.extension));
     export.say(&download_status(&name, browser::save_file(&name, &film.blob)));
     let size = film.blob.size() as u64;
-    let warning =
-        if film.extension == "gif" { gif_warning(film.pictures, size) } else { String::new() };
+    let warning = match film.extension {
+        "gif" => gif_warning(film.pictures, size),
+        "svg" => destinations::svg_warning(size).map(|it| format!(" {it}")).unwrap_or_default(),
+        _ => String::new(),
+    };
     format!("{} pictures, {}.{warning}", film.pictures, bytes(size))
 }
 

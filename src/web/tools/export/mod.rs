@@ -20,6 +20,7 @@ use crate::state::own_figure::Times;
 use crate::web::dom::hosting;
 use crate::web::loading::Lazy;
 use crate::web::state::PageContext;
+use draw::theme::Theme;
 use leptos::prelude::*;
 use panel::Panel;
 use std::pin::Pin;
@@ -41,24 +42,24 @@ type Pending<T> = Pin<Box<dyn Future<Output = T>>>;
 
 /// The entry points of the lazily loaded WebAssembly module.
 struct ExportModule {
-    panel: fn(Option<Tab>) -> AnyView,
-    save_moment: fn(PageContext, String) -> Pending<String>,
+    panel: fn(Option<Tab>, Theme) -> AnyView,
+    save_moment: fn(PageContext, String, Theme) -> Pending<String>,
     poster_pictures: fn(PageContext, Option<Times>) -> Pending<JsValue>,
 }
 
 #[wasm_split(export, fallible)]
 fn export_module() -> Result<ExportModule, SplitLoaderError> {
     Ok(ExportModule {
-        panel: |first_tab| view! { <Panel first_tab /> }.into_any(),
-        save_moment: |page, name| Box::pin(moment::save_moment(page, name)),
+        panel: |first_tab, theme| view! { <Panel first_tab theme /> }.into_any(),
+        save_moment: |page, name, theme| Box::pin(moment::save_moment(page, name, theme)),
         poster_pictures: |page, times| Box::pin(poster_pictures::pictures(page, times)),
     })
 }
 
 /// Saves the current frame as a PNG and returns a status message.
-pub async fn save_moment(page: PageContext, name: String) -> String {
+pub async fn save_moment(page: PageContext, name: String, theme: Theme) -> String {
     match export_module().await {
-        Ok(module) => (module.save_moment)(page, name).await,
+        Ok(module) => (module.save_moment)(page, name, theme).await,
         Err(_) => hosting::recover().await.into(),
     }
 }
@@ -72,13 +73,14 @@ pub async fn poster_pictures(page: PageContext, times: Option<Times>) -> JsValue
     }
 }
 
+/// `theme` is the one that pictures have until the user chooses.
 #[component]
-pub fn ExportPanel(#[prop(optional)] first_tab: Option<Tab>) -> impl IntoView {
+pub fn ExportPanel(#[prop(optional)] first_tab: Option<Tab>, theme: Theme) -> impl IntoView {
     view! {
         <div class="away">
             <Lazy
                 load=export_module
-                children=move |module: ExportModule| (module.panel)(first_tab)
+                children=move |module: ExportModule| (module.panel)(first_tab, theme)
             />
         </div>
     }

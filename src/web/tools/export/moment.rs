@@ -13,12 +13,12 @@ use teaching::handout;
 use web_sys::Blob;
 
 /// Saves the current frame as a PNG at twice its on-screen size, and returns a status message.
-pub async fn save_moment(page: PageContext, name: String) -> String {
+pub async fn save_moment(page: PageContext, name: String, theme: Theme) -> String {
     let sheet = match draw(page, None, Vec::new()).await {
         Ok(sheet) => sheet,
         Err(why) => return why,
     };
-    let blob = png(&at_double_resolution(sheet), browser::theme()).await;
+    let blob = png(&at_double_resolution(sheet), theme).await;
     download_status(&name, blob.is_some_and(|blob| browser::save_file(&name, &blob)))
 }
 

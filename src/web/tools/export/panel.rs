@@ -9,6 +9,7 @@ use super::state::Export;
 use crate::web::dom::remount::Remount;
 use crate::web::state::use_page;
 use crate::web::widgets::qr::QrCode;
+use draw::theme::Theme;
 use leptos::prelude::*;
 
 const TABS: [(Tab, &str); 4] = [
@@ -19,9 +20,9 @@ const TABS: [(Tab, &str); 4] = [
 ];
 
 #[component]
-pub fn Panel(first_tab: Option<Tab>) -> impl IntoView {
+pub fn Panel(first_tab: Option<Tab>, theme: Theme) -> impl IntoView {
     let page = use_page();
-    let export = Export::new(page);
+    let export = Export::new(page, theme);
     provide_context(export);
     let open_tab = RwSignal::new(first_tab);
     if first_tab == Some(Tab::AnimatedSvg) {

@@ -53,9 +53,9 @@ pub fn use_export() -> Export {
 }
 
 impl Export {
-    pub fn new(page: PageContext) -> Export {
+    pub fn new(page: PageContext, theme: Theme) -> Export {
         let choices = Choices {
-            theme: browser::theme(),
+            theme,
             has_caption: false,
             picture_size: PictureSize::AsOnPage,
             typed_width: 1200,

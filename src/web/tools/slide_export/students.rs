@@ -10,7 +10,7 @@ const IN_DEVELOPMENT: &str = "A development build cannot make this file. Use mov
 
 /// Saves the file, and says how that went.
 pub async fn save(lesson: &Lesson) -> String {
-    if !hosting::can_save_lectures() {
+    if !hosting::can_save_files() {
         return IN_DEVELOPMENT.into();
     }
     let mut topics: Vec<&str> = lesson.steps.iter().map(|step| step.topic).collect();

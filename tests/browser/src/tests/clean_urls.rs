@@ -1,20 +1,22 @@
 //! Figures on npm's `serve`, which redirects `app.html?embed` to `app`. `docusaurus serve` uses the
 //! same library.
 
-use std::io::{BufRead, BufReader};
+use std::fs;
+use std::io::{BufRead, BufReader, Cursor};
 use std::path::Path;
 use std::process::{Child, Command, Stdio};
 
 use anyhow::{Context, Result, ensure};
 
-use super::figure_editor;
+use super::export::{KEEP, kept};
 use super::host::{Host, html, state};
+use super::{figure_editor, poster};
 use crate::page::{Page, equal};
 use crate::{npm, setup};
 
 crate::tests::tests![
     an_element_a_link_and_the_preview_survive_the_redirect on [Chromium, Firefox],
-    the_single_file_alone_gives_a_live_figure on [Chromium],
+    the_single_file_alone_gives_light_figures,
 ];
 
 const FIGURE: &str = "#/hash-ring?figure.caption=Monday&figure.control=vnodes=1..64&t=1";
@@ -72,28 +74,60 @@ fn an_element_a_link_and_the_preview_survive_the_redirect(page: &mut Page) -> Re
     )
 }
 
-fn the_single_file_alone_gives_a_live_figure(page: &mut Page) -> Result<()> {
-    let file = page.dist().join("moving-parts.html");
-    page.goto(&(setup::file_url(&file)? + FIGURE))?;
-    page.press("header", "Share")?;
-    page.click(".to-editor")?;
-    page.wait_text(".editor-advice", "Publish this HTML file as /moving-parts.html")?;
-    let advice = page.text(".editor-advice")?;
-    let (before_unit, _) = advice.split_once(" MB").context("no size")?;
-    let stated: f64 = before_unit.rsplit(' ').next().unwrap_or_default().parse()?;
-    ensure!((stated - file.metadata()?.len() as f64 / 1e6).abs() < 0.1, "{advice}");
-    // Follow the advice: publish the file beside a page with the editor's code.
-    let blog = Host::new(page, &html("", &figure_editor::code(page)?))?;
-    std::fs::copy(&file, blog.folder.join("moving-parts.html"))?;
+/// An author without a toolchain publishes two figures, and unpacks one download over the other.
+fn the_single_file_alone_gives_light_figures(page: &mut Page) -> Result<()> {
+    let blog = Host::new(page, "")?;
+    let quorum = "#/quorum?figure.caption=Tuesday&t=1";
+    let mut codes = Vec::new();
+    for (fragment, caption) in [(FIGURE, "Monday"), (quorum, "Tuesday")] {
+        codes.push(download_figure(page, fragment, caption, &blog.folder)?);
+    }
+    fs::create_dir(blog.folder.join("posts"))?;
+    for (name, code) in ["ring", "quorum"].iter().zip(&codes) {
+        fs::write(blog.folder.join(format!("posts/{name}.html")), poster::post_with(code))?;
+    }
+
     let serve = Serve::start(&blog.folder)?;
-    page.goto(&format!("{}/", serve.origin))?;
-    let frame = "document.querySelector('iframe')";
-    page.wait_until(&format!(
-        "{frame}.contentDocument.querySelector('.figure-page')?.offsetHeight === \
-         {frame}.offsetHeight"
-    ))?;
-    page.frame(Some("iframe"))?;
-    page.wait_text("figcaption", "Monday")?;
-    page.wait_for(".figure-bar input[type=range]")?;
-    page.frame(None)
+    for (name, caption) in [("ring", "Monday"), ("quorum", "Tuesday")] {
+        page.goto(&format!("{}/posts/{name}", serve.origin))?;
+        poster::assert_poster_gives_way(page)?;
+        page.frame(Some("moving-parts"))?;
+        page.wait_text("figcaption", caption)?;
+        page.wait_for(".stage canvas[width]")?;
+        // WebKit lists a preloaded file twice.
+        let loaded = page.eval(
+            "[...new Map(performance.getEntriesByType('resource')
+                .map(file => [file.name, file.decodedBodySize])).values()]
+                .reduce((sum, bytes) => sum + bytes, 0)",
+        )?;
+        let loaded = loaded.as_u64().unwrap_or_default();
+        ensure!((500_000..2_500_000).contains(&loaded), "{name} has {loaded} bytes, uncompressed");
+        page.frame(None)?;
+    }
+    Ok(())
+}
+
+/// Makes a figure in the single file, unpacks its download into `site`, and returns its code.
+fn download_figure(page: &Page, fragment: &str, caption: &str, site: &Path) -> Result<String> {
+    page.goto("about:blank")?;
+    page.goto(&(setup::file_url(&page.dist().join("moving-parts.html"))? + fragment))?;
+    page.wait_for(".stage canvas[width]")?;
+    // A file that was built with `--url` leads to that site instead. The prebuilt one names none.
+    page.run("document.querySelector('link[rel=canonical]')?.remove()", &[])?;
+    page.run(KEEP, &[])?;
+    figure_editor::open(page, "Code")?;
+    figure_editor::wait_in_preview(page, &format!("textContent.includes('{caption}')"))?;
+    figure_editor::wait_in_preview(page, "querySelector('.figure-bar button')")?;
+    page.wait_text(".editor-advice", "publish its folder at /moving-parts/")?;
+    page.press(".editor-foot", "Download the figure")?;
+    let (name, _, archive) = kept(page, 0)?;
+    page.wait_text(figure_editor::STATUS, &format!("The download of {name}"))?;
+    zip::ZipArchive::new(Cursor::new(archive))?.extract(site)?;
+
+    let code = figure_editor::code(page)?;
+    let (_, poster) = code.split_once(" poster=\"/").context("the code names no poster")?;
+    let (stem, _) = poster.split_once(".svg").context("the poster is no SVG")?;
+    let in_download = fs::read_to_string(site.join(format!("{stem}.txt")))?;
+    equal("the code in the download", in_download.trim_end(), code.as_str())?;
+    Ok(code)
 }

@@ -16,6 +16,8 @@ crate::tests::tests![
     the_code_names_the_authors_address,
     pasted_code_is_edited_again,
     a_picture_has_the_authors_words,
+    a_size_that_cuts_the_figure_off_is_named,
+    a_dark_figure_is_exported_dark,
     an_articles_figure_keeps_its_controls,
 ];
 
@@ -63,6 +65,26 @@ fn write_own_words(page: &Page) -> Result<()> {
     page.type_into("#own-note", "Our alert fired")?;
     page.type_into(CAPTION, "Monday & <b>more</b>")?;
     wait_in_preview(page, "textContent.includes('Monday & <b>more</b>')")
+}
+
+fn a_size_that_cuts_the_figure_off_is_named(page: &mut Page) -> Result<()> {
+    page.open(&format!("{RING}&figure.chart=moved.servers&figure.caption=Monday"))?;
+    open(page, "More")?;
+    page.wait_text(".editor-widths", "As your readers will see it")?;
+    choose(page, "Size of the figure", "on a slide of Slidev")?;
+    page.wait_text(".editor-widths", "This size cuts off")?;
+    choose(page, "Size of the figure", "full width")?;
+    page.wait_text(".editor-widths", "As your readers will see it")
+}
+
+fn a_dark_figure_is_exported_dark(page: &mut Page) -> Result<()> {
+    page.open(RING)?;
+    open(page, "More")?;
+    page.press("[aria-label=Theme]", "Dark")?;
+    page.press(".editor-tabs", "GIF, PNG, SVG")?;
+    page.wait_until(
+        "/dark/i.test(document.querySelector('[aria-label=Colours]')?.selectedOptions[0].text)",
+    )
 }
 
 fn the_preview_follows_the_author(page: &mut Page) -> Result<()> {

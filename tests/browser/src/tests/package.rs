@@ -105,10 +105,9 @@ fn some_figures_can_be_copied(
     blog: &Host,
     copy: impl Fn(&[&str]) -> Result<String>,
 ) -> Result<()> {
-    for (arguments, why) in [
-        (["few", "--only=kafak"], "no explainer “kafak”"),
-        (["figures", "--only=raft"], "whole site"),
-    ] {
+    for (arguments, why) in
+        [(["few", "--only=kafak"], "no topic “kafak”"), (["figures", "--only=raft"], "whole site")]
+    {
         ensure!(
             copy(&arguments).is_err_and(|error| error.to_string().contains(why)),
             "{arguments:?} was not refused"

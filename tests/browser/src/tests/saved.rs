@@ -14,7 +14,8 @@ use crate::setup;
 crate::tests::tests![
     a_saved_figure_plays_from_a_disk,
     a_saved_lesson_fits_into_a_page,
-    a_saved_figure_has_its_caption_and_controls
+    a_saved_figure_has_its_caption_and_controls,
+    a_saved_figure_has_its_chart_and_no_panels,
 ];
 
 /// Returns the file's name, its content, and the code that Share gives for it.
@@ -26,6 +27,11 @@ fn save(page: &Page, fragment: &str, content: &str) -> Result<(String, String, S
     page.press(".editor-foot", "Save as a file")?;
     let (name, _, bytes) = kept(page, 0)?;
     page.wait_text(figure_editor::STATUS, &format!("The download of {name}"))?;
+    page.wait_text(".editor-advice", "It will have about")?;
+    let advice = page.text(".editor-advice")?;
+    let megabytes = advice.rsplit(' ').nth(1).unwrap_or_default().parse::<f64>()?;
+    let saved = bytes.len();
+    ensure!((megabytes - saved as f64 / 1e6).abs() < 0.1, "{advice}, but it has {saved} bytes");
     let code = figure_editor::code(page)?;
     Ok((name, String::from_utf8(bytes)?, code))
 }
@@ -91,6 +97,20 @@ fn a_saved_figure_has_its_caption_and_controls(page: &mut Page) -> Result<()> {
     page.goto(&setup::file_url(&file)?)?;
     page.wait_text("figcaption", "Monday")?;
     page.wait_for(".figure-bar input[type=range]")?;
+    fs::remove_file(file)?;
+    page.assert_clean()
+}
+
+fn a_saved_figure_has_its_chart_and_no_panels(page: &mut Page) -> Result<()> {
+    let figure = "#/hash-ring?names=shop&servers=4&placement=mod-n&keys=1000&do=3s:add&t=9\
+                  &figure.chart=moved.servers&figure.readout=handed-over";
+    let (name, content, _) = save(page, figure, "Figure")?;
+    ensure!(content.len() < 1_600_000, "the file has {} bytes", content.len());
+    let file = setup::shared_with_browser(&name)?;
+    fs::write(&file, content)?;
+    page.goto(&setup::file_url(&file)?)?;
+    page.wait_for(".own-figure-readouts b")?;
+    super::questions::complete_curves(page)?;
     fs::remove_file(file)?;
     page.assert_clean()
 }

@@ -31,7 +31,7 @@ pub fn CodePane() -> impl IntoView {
         options.push((MarkdownPicture::AnimatedSvg, "an animated SVG".into()));
     }
     if editor.upload == Upload::Site {
-        options.push((MarkdownPicture::Card, "the explainer’s card".into()));
+        options.push((MarkdownPicture::Card, "the topic’s card".into()));
     }
     let chosen = move || editor.markdown_picture.get();
     let on_choose = move |picture| _ = editor.markdown_picture.set(picture);
@@ -102,8 +102,7 @@ fn Weight() -> impl IntoView {
 fn HugoFile() -> impl IntoView {
     let editor = use_editor();
     let code = move || {
-        let page = editor.hosted_page();
-        let folder = page.trim_end_matches(|letter| letter != '/');
+        let folder = editor.hosted_folder();
         format!("<script src=\"{folder}embed.js\"></script>\n{HUGO_SHORTCODE_BODY}")
     };
     view! {
@@ -155,7 +154,7 @@ fn reopen(text: &str) -> Result<(), String> {
     let (link, published) = pasted_code::read(text, &html_parser::find_tag, topics::corrections)?;
     if topics::find(&link.slug).is_none() {
         let slug = link::shorten(&link.slug);
-        return Err(format!("This site has no explainer “{slug}”. Paste the link of a figure."));
+        return Err(format!("This site has no topic “{slug}”. Paste the link of a figure."));
     }
     use_visit::<Pasted>().set_value(Pasted(Some(published)));
     arrival::open_anew(&link::write(&link), Some(Arrival::FigureEditor));

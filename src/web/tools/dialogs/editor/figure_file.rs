@@ -1,12 +1,12 @@
 //! The download size of an embedded figure, and saving a figure as one self-contained HTML file.
 
+use super::state::Editor;
 use crate::web::dom::download;
 use crate::web::dom::{browser, hosting, site};
 use crate::web::loading;
 use crate::web::state::PageContext;
-use link::Link;
-use link::frame::{self, Frame};
-use teaching::Lesson;
+use link::frame;
+use wasm_bindgen::JsValue;
 
 /// A sentence on how much the figure downloads in a post, from the build's `figures.txt`.
 ///
@@ -35,30 +35,33 @@ pub async fn weight(page: PageContext, has_extras: bool) -> Option<String> {
     ))
 }
 
-/// Saves the figure, and says how that went.
-pub async fn save(
-    name: String,
-    title: String,
-    frame: Frame,
-    link: Link,
-    lesson: Option<&Lesson>,
-    is_calculator: bool,
-) -> String {
-    // A teacher's own lesson may have steps in several explainers.
-    let mut topics = vec![link.slug.as_str()];
-    topics.extend(lesson.iter().flat_map(|lesson| lesson.steps).map(|step| step.topic));
-    topics.dedup();
-    let site = if site::is_public() { browser::public_address() } else { String::new() };
-    let figure = browser::object(&[
-        ("title", title.into()),
-        ("topics", topics.join(" ").into()),
-        ("hasExtras", loading::topics::figure_needs_extras(frame.show, &link).into()),
-        ("hasOwnLesson", lesson.is_some_and(|lesson| lesson.own.is_some()).into()),
-        ("isCalculator", is_calculator.into()),
-        ("query", frame::write(&frame).into()),
-        ("link", link::write(&link).into()),
-        ("site", site.into()),
-    ]);
+impl Editor {
+    /// A `SavedFigure` of `.ci/types/site.d.ts`.
+    pub fn saved_figure(self) -> JsValue {
+        let (frame, link) = (self.frame(), self.link());
+        let has_own_lesson = self.embedded_lesson().is_some_and(|lesson| lesson.own.is_some());
+        let site = if site::is_public() { browser::public_address() } else { String::new() };
+        browser::object(&[
+            ("title", self.title().into()),
+            ("topics", self.topics().into()),
+            ("hasExtras", loading::topics::figure_needs_extras(frame.show, &link).into()),
+            ("hasOwnLesson", has_own_lesson.into()),
+            ("isCalculator", self.page.with_untracked(|state| state.has_text()).into()),
+            ("query", frame::write(&frame).into()),
+            ("link", link::write(&link).into()),
+            ("site", site.into()),
+        ])
+    }
+}
+
+/// A sentence on the size of a `saved_figure`, before it is made.
+pub async fn size(figure: JsValue) -> Option<String> {
+    let bytes = hosting::ask("figureBytes", &figure).await?.as_f64()?;
+    Some(format!("It will have about {} MB.", sim::decimal::fixed(bytes / 1e6, 1)))
+}
+
+/// Saves a `saved_figure`, and says how that went.
+pub async fn save(name: String, figure: JsValue) -> String {
     match hosting::figure_file(&figure).await {
         Some(file) if browser::save(&name, "text/html", &file) => {
             let kilobytes = sim::decimal::grouped(file.len().div_ceil(1_000) as i64);

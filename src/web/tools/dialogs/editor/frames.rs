@@ -6,6 +6,7 @@ use crate::web::dom::browser::{self, field, object};
 use crate::web::dom::owned::{keep, listen};
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
+use crate::web::dom::{hosting, site};
 use gloo_timers::callback::Interval;
 use leptos::prelude::*;
 use leptos::{ev, html};
@@ -26,6 +27,8 @@ pub struct Reports {
     pub height: State<Option<u32>>,
     /// Whether this page cannot frame itself, as under `X-Frame-Options: DENY`.
     pub is_refused: State<bool>,
+    /// Whether the visible figure is higher than its frame, so that a part of it is out of sight.
+    pub is_cut_off: State<bool>,
     /// Whether the author has clicked into the figure.
     pub is_tried: State<bool>,
 }
@@ -64,12 +67,15 @@ fn Iframe(buffer_slot: Slot) -> impl IntoView {
         // The frame is named after its query, which `boot.js` restores if a redirect drops it.
         let before_fragment = src.split('#').next()?;
         let query = before_fragment.trim_start_matches(|letter| letter != '?').to_string();
+        // The single file has no second page to open, so it gives the page's text.
+        let page = hosting::call("framedPage", &src.as_str().into()).and_then(|it| it.as_string());
         Some(view! {
             <iframe
                 node_ref=node_ref
                 name=query
                 title="Preview of the figure"
                 inert=is_inert
+                srcdoc=page
                 src=src
             />
         })
@@ -131,11 +137,18 @@ impl Buffer {
         self.property("contentDocument").map(JsCast::unchecked_into)
     }
 
+    /// Only a figure of a fixed height can be cut off.
+    fn is_cut_off(&self) -> bool {
+        let body = self.document().and_then(|page| page.query_selector("[data-fit] body").ok()?);
+        body.is_some_and(|body| body.scroll_height() > body.client_height() + 1)
+    }
+
     /// Opens an address by changing only the fragment of the running page, which is faster than a
     /// load. Returns `None` where the page would not rebuild itself and report "ready": for the
-    /// address that it already has, and for a step of a lesson.
+    /// address that it already has, and for a step of a lesson. The single file's frames have no
+    /// address to change.
     fn navigate(&self, address: &str) -> Option<()> {
-        if !self.is_ready {
+        if !self.is_ready || site::is_single_file() {
             return None;
         }
         let location = self.window()?.location();
@@ -172,6 +185,7 @@ struct Buffers {
 impl Buffers {
     /// Starts loading a new address, or swaps the frames once the hidden one has painted.
     fn poll(&mut self) {
+        self.reports.is_cut_off.set(self.front.is_cut_off());
         let Some(since_ms) = self.loading_since_ms else { return self.load_wanted() };
         let Some(document) = self.back.document() else {
             self.reports.is_refused.set(true);
@@ -205,7 +219,7 @@ impl Buffers {
         self.report_height();
         if let Some(hidden) = self.back.window() {
             let pause = object(&[("movingParts", 1.into()), ("call", "pause".into())]);
-            let _ = hidden.post_message(&pause, "/");
+            let _ = hidden.post_message(&pause, "*");
         }
     }
 

@@ -8,6 +8,7 @@
 mod chart;
 mod code;
 mod controls;
+mod download;
 mod edited_run;
 mod fields;
 mod figure_file;
@@ -112,8 +113,10 @@ fn ExportPane() -> impl IntoView {
     let exported = Memo::new(move |_| {
         (editor.pane.get() == Pane::Export).then(|| (editor.fragment(), editor.export_tab.get()))
     });
-    let panel = |exported: Option<(String, Tab)>| {
-        exported.map(|(_, first_tab)| view! { <EditedRun><ExportPanel first_tab /></EditedRun> })
+    let panel = move |exported: Option<(String, Tab)>| {
+        let (_, first_tab) = exported?;
+        let theme = untrack(|| editor.theme());
+        Some(view! { <EditedRun><ExportPanel first_tab theme /></EditedRun> })
     };
     view! { <Remount on=exported children=panel /> }
 }

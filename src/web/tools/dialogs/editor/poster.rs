@@ -8,6 +8,7 @@ use super::inputs::{Heading, Row, Switch};
 use super::state::{Editor, debounced_signal, use_editor};
 use crate::export::destinations::Form;
 use crate::export::draft::{Content, Draft, SavedPoster, Size};
+use crate::export::hosted;
 use crate::export::placeholder::{self, Placeholder};
 use crate::web::dom::download;
 use crate::web::dom::owned::{Tasks, effect};
@@ -49,15 +50,12 @@ impl Poster {
 }
 
 impl Editor {
-    /// The single-file build of this site measures nothing: its security policy allows no frames.
     fn needs_heights(self) -> bool {
-        let has_frame =
-            matches!(self.form(), Form::Element | Form::Shortcode | Form::Iframe | Form::File);
-        has_frame && !site::is_single_file()
+        matches!(self.form(), Form::Element | Form::Shortcode | Form::Iframe | Form::File)
     }
 
     pub fn can_have_poster(self) -> bool {
-        self.needs_heights() && matches!(self.form(), Form::Element | Form::Shortcode)
+        matches!(self.form(), Form::Element | Form::Shortcode)
     }
 
     fn has_moving_poster(self) -> bool {
@@ -72,7 +70,7 @@ impl Editor {
     /// The URL of the embedded page on this site.
     pub fn address_with(self, frame: &Frame) -> String {
         let page = browser::page_address();
-        let folder = page.trim_end_matches(|letter| letter != '/');
+        let folder = hosted::folder_of(&page);
         let query = frame::write(frame);
         let fragment = self.fragment();
         format!("{folder}app.html{query}{fragment}")
@@ -80,7 +78,7 @@ impl Editor {
 
     /// A digest of all that a poster shows. It is in the poster's name, so that a code never shows
     /// the poster of another run.
-    fn version(self) -> u32 {
+    pub fn version(self) -> u32 {
         let Size { width, height } = self.draft.get().options.size;
         let address = frame::write(&self.still_frame()) + &self.fragment();
         sim::digest(&(address, width, height, self.has_moving_poster())) as u32
@@ -117,8 +115,10 @@ impl Editor {
 
     pub fn placeholder(self) -> Placeholder {
         let saved = self.draft.get().poster.filter(|poster| poster.version == self.version());
+        let folder =
+            if self.needs_download() { self.hosted_folder() } else { self.poster.folder.get() };
         Placeholder {
-            poster: saved.map(|it| placeholder::url_in(&self.poster.folder.get(), &it.file)),
+            poster: saved.map(|it| placeholder::url_in(&folder, &it.file)),
             is_moving: self.has_moving_poster(),
             heights: self.poster.heights.get(),
         }
@@ -168,13 +168,25 @@ impl Editor {
         (self.can_have_poster() && version == self.version()).then_some(svg)
     }
 
+    /// Draws the poster as an SVG. `None` if the figure does not load in a frame.
+    pub fn poster_svg(self) -> impl Future<Output = Option<String>> + use<> {
+        let request = self.poster_request();
+        async move { hosting::ask("figurePoster", &request).await?.as_string() }
+    }
+
+    /// The name of the poster's file.
+    pub fn poster_file(self) -> SavedPoster {
+        let version = self.version();
+        SavedPoster { file: format!("{}-{version:08x}.svg", self.file_stem()), version }
+    }
+
     /// Draws the poster, which then covers the preview.
     pub fn draw_poster(self) {
         let version = self.version();
-        let request = self.poster_request();
+        let drawing = self.poster_svg();
         self.status.set("Drawing the poster…".into());
         spawn_local(async move {
-            let svg = hosting::ask("figurePoster", &request).await.and_then(|svg| svg.as_string());
+            let svg = drawing.await;
             let status = match svg {
                 Some(_) => "This is the poster. Save it, if it looks right.",
                 None => {
@@ -188,14 +200,13 @@ impl Editor {
     }
 
     pub fn save_poster(self, svg: &str) {
-        let version = self.version();
-        let file = format!("{}-{version:08x}.svg", self.file_stem());
-        if !browser::save(&file, "image/svg+xml", svg) {
+        let poster = self.poster_file();
+        if !browser::save(&poster.file, "image/svg+xml", svg) {
             self.status.set("The browser did not allow the download.".into());
             return;
         }
-        self.edit(&|draft| draft.poster = Some(SavedPoster { file: file.clone(), version }));
-        self.status.set(download::started(&file) + " Now copy the code.");
+        self.edit(&|draft| draft.poster = Some(poster.clone()));
+        self.status.set(download::started(&poster.file) + " Now copy the code.");
         self.poster.drawn.set(None);
     }
 }
@@ -217,8 +228,7 @@ pub fn PosterPreview() -> impl IntoView {
     let editor = use_editor();
     let svg = Memo::new(move |_| editor.drawn_poster());
     let image = move |svg: Option<String>| {
-        let theme = editor.frame().theme.unwrap_or_else(browser::theme);
-        let fragment = if theme == Theme::Dark { "#dark" } else { "#light" };
+        let fragment = if editor.theme() == Theme::Dark { "#dark" } else { "#light" };
         let address = site::svg_address(&svg?) + fragment;
         Some(view! { <img class="editor-poster" alt="The poster" src=address /> })
     };
@@ -235,8 +245,13 @@ pub fn PosterFolderField() -> impl IntoView {
 
     let editor = use_editor();
     let edit = move |event| editor.set_poster_folder(event_target_value(&event));
+    let has_own_file = move || {
+        editor.can_have_poster()
+            && !editor.needs_download()
+            && editor.placeholder().poster.is_some()
+    };
     view! {
-        <section hidden=move || !editor.can_have_poster() || editor.placeholder().poster.is_none()>
+        <section hidden=move || !has_own_file()>
             <Heading title=TITLE remark="feeds need a full URL" />
             <input
                 class="text"

@@ -6,11 +6,11 @@ use super::frames::{Frames, Reports};
 use super::poster::PosterPreview;
 use super::state::{debounced_signal, use_editor};
 use crate::export::figure::USUAL_WIDTH;
+use crate::web::dom::browser;
 use crate::web::dom::observers::on_resize;
 use crate::web::dom::owned::effect;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
-use crate::web::dom::{browser, site};
 use crate::web::paint::canvas::Fit;
 use crate::web::state::Side;
 use crate::web::widgets::stage::{Diagram, Stage};
@@ -40,32 +40,35 @@ pub fn Preview() -> impl IntoView {
     };
     let buttons =
         [(WIDE_WIDTH, "Wide"), (USUAL_WIDTH, "Blog"), (PHONE_WIDTH, "Phone")].map(width_button);
+    let is_cut_off = State::new(false);
     let about = Memo::new(move |_| {
-        if editor.form().is_live() {
-            "As your readers will see it"
-        } else {
+        if !editor.form().is_live() {
             "Readers there get a picture of this"
+        } else if is_cut_off.get() {
+            "⚠ This size cuts off its end"
+        } else {
+            "As your readers will see it"
         }
     });
     view! {
         <div class="editor-widths">
-            <span prop:textContent=move || about.get() />
+            <span aria-live="polite" prop:textContent=move || about.get() />
             <div class="editor-switch" role="group" aria-label="Width of the preview">
                 {buttons.collect_view()}
             </div>
         </div>
-        <ScaledFigure column />
+        <ScaledFigure column is_cut_off />
     }
 }
 
 /// The figure in a column of this width, scaled down to fit the dialog.
 #[component]
-fn ScaledFigure(column: State<u32>) -> impl IntoView {
+fn ScaledFigure(column: State<u32>, is_cut_off: State<bool>) -> impl IntoView {
     let editor = use_editor();
     let reports = Reports {
         height: State::new(None),
-        // The security policy of the site's single-file build allows no frames.
-        is_refused: State::new(site::is_single_file()),
+        is_refused: State::new(false),
+        is_cut_off,
         is_tried: State::new(false),
     };
     effect(move || {
@@ -75,8 +78,7 @@ fn ScaledFigure(column: State<u32>) -> impl IntoView {
     });
     let address = debounced_signal(move || {
         editor.page.track_theme();
-        let frame = editor.frame();
-        editor.address_with(&Frame { theme: frame.theme.or(Some(browser::theme())), ..frame })
+        editor.address_with(&Frame { theme: Some(editor.theme()), ..editor.frame() })
     });
     let room = NodeRef::<html::Div>::new();
     let room_size = State::new((0, 0));

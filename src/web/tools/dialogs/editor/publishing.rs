@@ -10,8 +10,9 @@ use super::{figure_file, options};
 use crate::export::destinations::{DESTINATIONS, Form, MarkdownPicture};
 use crate::export::draft::{Content, Size};
 use crate::export::file_name;
+use crate::web::dom::owned::{Tasks, effect};
 use crate::web::dom::signal::State;
-use crate::web::dom::{browser, hosting, site};
+use crate::web::dom::{browser, hosting};
 use crate::web::state::use_page;
 use crate::web::tools::drop_down::DropDown;
 use crate::web::tools::export::{self, Tab};
@@ -76,21 +77,14 @@ impl Editor {
     }
 
     fn save_figure(self) {
-        if !hosting::can_save_figures() {
+        if !hosting::can_save_files() {
             self.status.set("Only a release build can save figures.".into());
             return;
         }
         let as_file = DESTINATIONS.iter().position(|destination| destination.form == Form::File);
         self.edit(&|draft| draft.destination = as_file.unwrap_or(0));
         self.status.set("Saving…".into());
-        let saving = figure_file::save(
-            self.file_stem() + ".html",
-            self.title(),
-            self.frame(),
-            self.link(),
-            self.embedded_lesson(),
-            self.page.with_untracked(|state| state.has_text()),
-        );
+        let saving = figure_file::save(self.file_stem() + ".html", self.saved_figure());
         spawn_local(async move {
             self.status.set(saving.await);
         });
@@ -100,14 +94,8 @@ impl Editor {
 #[component]
 pub fn Footer() -> impl IntoView {
     let editor = use_editor();
-    let mut options = Vec::new();
-    for (index, destination) in DESTINATIONS.iter().enumerate() {
-        // The single-file build of this site cannot save a figure as a file.
-        let is_impossible = destination.form == Form::File && site::is_single_file();
-        if !is_impossible {
-            options.push((index, destination.name.to_string()));
-        }
-    }
+    let options: Vec<_> =
+        DESTINATIONS.iter().map(|destination| destination.name.to_string()).enumerate().collect();
     let chosen = Memo::new(move |_| editor.draft.get().destination);
     let on_choose = move |index| {
         editor.edit(&|draft| draft.destination = index);
@@ -115,7 +103,19 @@ pub fn Footer() -> impl IntoView {
             editor.open(Pane::Code);
         }
     };
-    let advice = Memo::new(move |_| editor.advice());
+    let file_size = State::new(None);
+    effect(move || {
+        if editor.form() != Form::File || !hosting::can_save_files() {
+            file_size.set(None);
+            return;
+        }
+        let sizing = figure_file::size(editor.saved_figure());
+        Tasks::new().spawn(async move { _ = file_size.set(sizing.await) });
+    });
+    let advice = Memo::new(move |_| match file_size.get() {
+        Some(size) => format!("{} {size}", editor.advice()),
+        None => editor.advice(),
+    });
     view! {
         <div class="editor-foot">
             <label>
@@ -136,8 +136,10 @@ pub fn Footer() -> impl IntoView {
 fn Results() -> impl IntoView {
     let editor = use_editor();
     let is_live = move || editor.form().is_live();
-    let has_no_file = move || !is_live() || site::is_single_file();
-    let has_no_poster = move || !editor.can_have_poster();
+    let has_no_file = move || !is_live();
+    // A download has the poster in it.
+    let has_no_poster = move || !editor.can_have_poster() || editor.needs_download();
+    let tasks = Tasks::new();
     let is_saving_picture = State::new(false);
     let needs_svg = move || {
         editor.form() == Form::Markdown
@@ -186,6 +188,11 @@ fn Results() -> impl IntoView {
                 on_press=make_film
                 attr:hidden=move || is_live() || !editor.is_playable
             />
+            <ResultButton
+                label="Download the figure"
+                on_press=move || editor.download(tasks)
+                attr:hidden=move || !editor.needs_download()
+            />
             <ResultButton label=move || copy_label.get() on_press=copy class:primary=true />
         </div>
     }
@@ -209,7 +216,7 @@ fn ResultButton(#[prop(into)] label: TextProp, on_press: impl Fn() + 'static) ->
 #[component]
 fn PictureDownload(on_done: impl FnOnce() + 'static) -> impl IntoView {
     let editor = use_editor();
-    let saving = export::save_moment(use_page(), editor.file_stem() + ".png");
+    let saving = export::save_moment(use_page(), editor.file_stem() + ".png", editor.theme());
     spawn_local(async move {
         editor.status.set(saving.await);
         on_done();

@@ -11,12 +11,14 @@ use crate::export::destinations::{DESTINATIONS, Destination, Form, MarkdownPictu
 use crate::export::draft::{CAPTION, Content, Draft, apply_renames};
 use crate::export::hosted::Upload;
 use crate::state::Topic;
+use crate::web::dom::browser;
 use crate::web::dom::owned::{Timer, effect};
 use crate::web::dom::signal::State;
 use crate::web::dom::visit::use_visit;
 use crate::web::state::{OpenedLink, PageContext, open_link};
 use crate::web::tools::export::Tab;
 use crate::work::Item;
+use draw::theme::Theme;
 use leptos::html::{self, ElementType};
 use leptos::prelude::*;
 use link::Link;
@@ -55,7 +57,7 @@ pub struct Editor {
     /// Why one of the chosen controls does not work in this run.
     pub control_mistake: State<Option<String>>,
     pub readout_mistake: State<Option<String>>,
-    /// What the author has to host: a copy of this site, or a single file.
+    /// What the author has to host: a copy of this site, or a download.
     pub upload: Upload,
     /// The address of the upload, as it was typed.
     pub address: State<String>,
@@ -213,10 +215,7 @@ impl Editor {
     }
 
     pub fn form(self) -> Form {
-        match self.upload {
-            Upload::Site => self.destination().form,
-            Upload::SingleFile => self.destination().form.with_single_file(),
-        }
+        self.destination().form
     }
 
     /// The lesson of the page behind the dialog.
@@ -228,6 +227,16 @@ impl Editor {
     pub fn embedded_lesson(self) -> Option<&'static Lesson> {
         let lesson = self.open_lesson()?;
         (self.content() == Content::Lesson).then_some(lesson)
+    }
+
+    /// The slugs of the figure's topics, with spaces between them. A teacher's own lesson may have
+    /// steps in several.
+    pub fn topics(self) -> String {
+        let steps = self.embedded_lesson().into_iter().flat_map(|lesson| lesson.steps);
+        let mut topics = vec![self.page.topic()];
+        topics.extend(steps.map(|step| step.topic));
+        topics.dedup();
+        topics.join(" ")
     }
 
     /// The link that the embedded page opens.
@@ -269,6 +278,11 @@ impl Editor {
             fit: options.size.height.is_some(),
             ..options.frame
         }
+    }
+
+    /// The theme that the author has chosen for the figure, or else the page's.
+    pub fn theme(self) -> Theme {
+        self.frame().theme.unwrap_or_else(browser::theme)
     }
 
     /// Computes a run in slices. It stops when `progress` is disposed.

@@ -1,13 +1,14 @@
-//! Where an embedded figure is hosted. The author uploads a copy of this site, or its single-file
-//! build, and may type that copy's address, to which the figure's code then refers.
+//! Where an embedded figure is hosted. The author uploads a copy of this site, or the folder that
+//! the single file gives as a download, and may type its address, to which the figure's code refers.
 
 use super::inputs::{Heading, Mistake};
 use super::state::{Editor, use_editor};
 use crate::export::destinations::Form;
 use crate::export::hosted::{self, Upload};
 use crate::web::dom::storage::Store;
-use crate::web::dom::{browser, site};
+use crate::web::dom::{browser, hosting, site};
 use leptos::prelude::*;
+use wasm_bindgen::JsValue;
 
 const STORAGE_KEY: &str = "moving-parts.figure-address";
 
@@ -16,20 +17,25 @@ const STORAGE_KEY: &str = "moving-parts.figure-address";
 pub fn needed_upload() -> Upload {
     let names_site =
         browser::page_address().starts_with("file:") && browser::exists("link[rel=canonical]");
-    if site::is_single_file() && !names_site { Upload::SingleFile } else { Upload::Site }
+    match hosting::call("pageName", &JsValue::NULL).and_then(|name| name.as_string()) {
+        Some(page) if !names_site => Upload::Download(page.leak()),
+        _ => Upload::Site,
+    }
 }
 
 pub fn stored_address() -> String {
     Store::Tab.get(STORAGE_KEY).unwrap_or_default()
 }
 
-/// This page. A file on a disk is expected at the root of the author's site.
-fn default_page() -> String {
-    let address = browser::public_address();
-    if address.contains("://") { address } else { format!("/{address}") }
-}
-
 impl Editor {
+    /// This page. A download's folder is expected at the root of the author's site.
+    fn default_page(self) -> String {
+        match self.upload {
+            Upload::Site => browser::public_address(),
+            Upload::Download(page) => format!("/{}/{page}", hosted::FOLDER),
+        }
+    }
+
     /// The page at the typed address, or why that is invalid. `None` if none is typed or needed.
     fn typed_page(self) -> Option<Result<String, &'static str>> {
         let typed = self.address.get();
@@ -42,7 +48,7 @@ impl Editor {
 
     /// Takes over the page to which a pasted code refers.
     pub fn take_address(self, page: &str) {
-        if page == default_page() {
+        if page == self.default_page() {
             self.set_address(String::new());
         } else if hosted::page(self.upload, page).is_ok() {
             self.set_address(page.into());
@@ -56,7 +62,12 @@ impl Editor {
 
     /// The page to which the figure's code refers.
     pub fn hosted_page(self) -> String {
-        self.typed_page().and_then(Result::ok).unwrap_or_else(default_page)
+        self.typed_page().and_then(Result::ok).unwrap_or_else(|| self.default_page())
+    }
+
+    /// The address of that page's folder, with a slash at its end.
+    pub fn hosted_folder(self) -> String {
+        hosted::folder_of(&self.hosted_page()).into()
     }
 
     pub fn address_mistake(self) -> Option<String> {
@@ -90,20 +101,14 @@ impl Editor {
 
     /// What the author has to do with the code.
     pub fn advice(self) -> String {
-        if self.can_have_poster() {
-            return [self.destination().advice, self.poster_advice()].join(" ");
+        let advice = self.destination().advice;
+        if self.needs_download() {
+            format!("{} {advice}", self.download_advice())
+        } else if self.can_have_poster() {
+            format!("{advice} {}", self.poster_advice())
+        } else {
+            advice.into()
         }
-        if self.form() != Form::SingleFile {
-            return self.destination().advice.into();
-        }
-        let bytes =
-            browser::of_page("data-bytes").and_then(|text| text.parse::<u32>().ok()).unwrap_or(0);
-        let megabytes = sim::decimal::fixed(f64::from(bytes) / 1e6, 1);
-        format!(
-            "Publish this HTML file as {} (change that under “Code”), and paste the code as HTML. \
-             Readers download its {megabytes} MB when they near the figure.",
-            self.hosted_page()
-        )
     }
 }
 
@@ -112,12 +117,11 @@ pub fn AddressField() -> impl IntoView {
     const TITLE: &str = "Address of your copy";
 
     let editor = use_editor();
-    let (remark, placeholder) = match editor.upload {
-        Upload::Site => {
-            ("such as /figures/", default_page().trim_end_matches(|letter| letter != '/').into())
-        }
-        Upload::SingleFile => ("this file, once uploaded", default_page()),
+    let remark = match editor.upload {
+        Upload::Site => "such as /figures/",
+        Upload::Download(_) => "the downloaded folder, once published",
     };
+    let placeholder = hosted::folder_of(&editor.default_page()).to_string();
     let edit = move |event| {
         editor.set_address(event_target_value(&event));
         editor.status.set(String::new());
