@@ -356,7 +356,7 @@ fn markdown_has_the_picture_of_this_moment(page: &mut Page) -> Result<()> {
     ensure!(png_size(&bytes)?.0 > 1000, "{:?} is not twice as sharp", png_size(&bytes)?);
     page.wait_text(figure_editor::STATUS, "quorum-w-1-r-1-write-read-12.4ms.png has started")?;
     page.wait_text(".editor-advice", "Save the picture beside your text")?;
-    choose(page, "Picture", "the explainer’s card")?;
+    choose(page, "Picture", "the topic’s card")?;
     page.wait_until(&format!("{code}.includes('/cards/quorum.png)](http')"))?;
     page.assert_clean()
 }
