@@ -160,6 +160,9 @@ fn webkit(programs: &Programs, profile: &Path, set: Surroundings) -> Value {
                 "--javascript-can-open-windows-automatically=true",
                 // In full screen, there are no toolbars, so the page is as large as the window.
                 "--full-screen",
+                // The virtual display has no window manager to answer a page's request for full
+                // screen. WebKit would wait for the answer, and paint nothing more.
+                "--enable-fullscreen=false",
             ],
         },
     })

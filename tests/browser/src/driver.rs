@@ -228,7 +228,7 @@ impl Display {
             .context("there is no display; install Xvfb for a virtual one")?;
         let mut child = Command::new(xvfb)
             // With -displayfd, Xvfb chooses a free display and prints its number.
-            .args(["-displayfd", "1", "-screen", "0", "2560x1600x24", "-nolisten", "tcp"])
+            .args(["-displayfd", "1", "-screen", "0", "5120x3200x24", "-nolisten", "tcp"])
             .stdin(Stdio::null())
             .stdout(Stdio::piped())
             .stderr(Stdio::null())

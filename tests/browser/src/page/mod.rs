@@ -366,10 +366,11 @@ impl<'a> Page<'a> {
                 self.session.chrome(resize, &[json!(width), json!(height), json!(dots)])?;
             }
             Browser::Webkit => {
-                self.session.post(
-                    "window/rect",
-                    &json!({ "x": 0, "y": 0, "width": width, "height": height }),
-                )?;
+                // WebKit shows the focus only in an active window. On the virtual display, that is
+                // the one under the pointer, which rests in the middle of the screen.
+                let (x, y) = (self.eval("screen.width >> 1")?, self.eval("screen.height >> 1")?);
+                let rect = json!({ "x": x, "y": y, "width": width, "height": height });
+                self.session.post("window/rect", &rect)?;
             }
         }
         self.wait_until(&format!("innerWidth === {width} && innerHeight === {height}"))

@@ -127,8 +127,3 @@ pub fn open_more(page: &Page) -> Result<()> {
     }
     Ok(())
 }
-
-/// In WebKit, `:focus` matches nothing while the window is not active.
-pub fn wait_focused(page: &Page, css: &str) -> Result<()> {
-    page.wait_until(&format!("document.activeElement.matches({css:?})"))
-}

@@ -338,9 +338,6 @@ fn other_forms_of_the_page_by_keyboard(page: &mut Page) -> Result<()> {
 }
 
 fn the_first_link_skips_the_bar(page: &mut Page) -> Result<()> {
-    // WebKit shows the focus only in an active window. On the virtual display, that is one which
-    // reaches the middle, where the pointer rests.
-    page.size(1440, 900)?;
     for (address, shown) in
         [("", ".home[data-alive]"), ("quorum.html", ".frame canvas"), ("#/quorum?w=1", ".tabs")]
     {

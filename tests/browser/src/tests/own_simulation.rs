@@ -3,7 +3,7 @@
 use anyhow::{Result, ensure};
 use serde_json::json;
 
-use super::focus::{assert_focus_visible, wait_focused};
+use super::focus::assert_focus_visible;
 use super::own_question::set;
 use super::questions::{
     COMPLETE, DESCRIPTION, DOT_VALUE, complete_curves, slider, type_value, wait_servers,
@@ -25,7 +25,7 @@ fn a_value_beyond_the_range_leaves_the_question_and_one_press_leads_back(
     type_value(page, "servers", "40")?;
     page.wait_text("h1", "Your simulation")?;
     wait_servers(page, 40)?;
-    wait_focused(page, "#knob-servers")?;
+    page.wait_for("#knob-servers:focus")?;
     assert_focus_visible(page)?;
     let values =
         "['servers', 'vnodes', 'keys'].map(it => document.getElementById(`knob-${it}`).value)";
@@ -79,7 +79,7 @@ fn the_search_opens_a_closed_group(page: &mut Page) -> Result<()> {
     page.wait_for(&format!("{GROUP}:not([open])"))?;
     equal("open groups", page.count(".setting-group[open]")?, 1)?;
     page.type_into(".setting-finder input", "timeout\n")?;
-    wait_focused(page, &format!("{GROUP}[open] #knob-timeout"))?;
+    page.wait_for(&format!("{GROUP}[open] #knob-timeout:focus"))?;
     assert_focus_visible(page)?;
     page.assert_clean()
 }

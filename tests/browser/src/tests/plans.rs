@@ -45,7 +45,7 @@ fn the_obvious_order_breaks_and_the_reader_edits_the_other(page: &mut Page) -> R
     page.press(".plan", "A safe order")?;
     wait_steps(page, steps)?;
     page.click(&format!("{STEPS}:first-of-type .down"))?;
-    super::focus::wait_focused(page, &format!("{STEPS}:nth-of-type(2) button"))?;
+    page.wait_for(&format!("{STEPS}:nth-of-type(2) button:focus"))?;
     page.press(".action-end", "Undo")?;
     page.wait_text(&format!("{STEPS}:first-of-type .plan-step"), &first)?;
     page.assert_clean()
