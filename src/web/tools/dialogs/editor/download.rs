@@ -20,16 +20,16 @@ impl Editor {
         matches!(self.upload, Upload::Download(_)) && self.form() != Form::File
     }
 
-    /// What the author has to do with the download.
+    /// What the author has to do with the download. Earlier posts need the folder's older files.
     pub fn download_advice(self) -> String {
         let folder = self.hosted_folder();
         let is_outdated = self.draft.get().poster.is_some() && self.placeholder().poster.is_none();
         if self.can_have_poster() && is_outdated {
             return format!(
-                "The figure has changed: download it again, and publish it at {folder}."
+                "The figure has changed: download it again, and add its files to {folder}."
             );
         }
-        format!("Download the figure, and publish its folder at {folder} on your site.")
+        format!("Download the figure, and add its files to {folder} on your site. Keep older ones.")
     }
 
     /// `tasks` end with the editor.
