@@ -69,7 +69,7 @@ const HOME: HeadMetadata = HeadMetadata {
     claim: front_page::SENTENCE,
     file: "",
     card: "moving-parts",
-    alt: "Six explainers of distributed systems",
+    alt: "Six simulations of distributed systems",
 };
 
 /// What all pages of one build share.

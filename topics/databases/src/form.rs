@@ -183,7 +183,7 @@ fn row(rule: &Rule) -> Vec<Cell> {
         Some((text, step)) => {
             Cell::Links(vec![(text.into(), format!("#/{}", step.replace(' ', "?lesson=")))])
         }
-        None => TextStyle::Soft.cell("No explainer shows this."),
+        None => TextStyle::Soft.cell("No topic shows this."),
     };
     vec![TextStyle::Plain.cell(rule.says), cell(rule.works), cell(rule.fails)]
 }

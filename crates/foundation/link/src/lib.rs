@@ -91,7 +91,7 @@ impl Complaint {
 }
 
 /// The error message that the front page shows when a link names an unknown explainer.
-pub const NO_SUCH_SUBJECT: &str = "there is no explainer with this name; choose one below";
+pub const NO_SUCH_SUBJECT: &str = "there is no topic with this name; choose one below";
 
 /// Whether a parameter is [`ESTIMATE_KEY`], or one of the estimate's sizes.
 pub fn is_of_estimate(key: &str) -> bool {

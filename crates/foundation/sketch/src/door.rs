@@ -47,7 +47,7 @@ impl Sketch {
 
     /// Makes a click in an area open a link. Draw a `link_icon` in it.
     pub fn make_link(&mut self, area: Area, name: &str, link: &str) {
-        self.clickable(area, &format!("Open the explainer: {name}"), link.into());
+        self.clickable(area, &format!("Open the topic: {name}"), link.into());
     }
 
     /// The icon of an open door, `size` high.

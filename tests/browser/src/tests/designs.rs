@@ -19,7 +19,7 @@ fn a_component_opens_its_explainer_and_back_returns(page: &mut Page) -> Result<(
     page.key("Enter")?;
     page.wait_until("location.hash.includes('shorten(')")?;
     looks_right(page, "a shortened address")?;
-    let (x, y) = page.find(".stage", "Open the explainer: counter")?;
+    let (x, y) = page.find(".stage", "Open the topic: counter")?;
     page.click_at(x, y)?;
     page.wait_until("location.hash.startsWith('#/ids')")?;
     page.run("history.back()", &[])?;
@@ -33,7 +33,7 @@ fn an_estimate_opens_as_a_sheet_from_its_lesson(page: &mut Page) -> Result<()> {
     page.open("#/chat?lesson=design.2")?;
     page.wait_for(".guess")?;
     page.settle()?;
-    let (x, y) = page.find(".stage", "Open the explainer: estimate")?;
+    let (x, y) = page.find(".stage", "Open the topic: estimate")?;
     page.click_at(x, y)?;
     page.wait_text(".pad-lines", "23,148")?;
     page.assert_clean()

@@ -233,7 +233,7 @@ impl Paste {
 
         match self.feed {
             Some(feed) => feed.finish(self.chosen),
-            None => Answer::refusal("This explainer reads no data."),
+            None => Answer::refusal("This topic reads no data."),
         }
     }
 

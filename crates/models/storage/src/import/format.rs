@@ -115,7 +115,7 @@ fn detect_shape(text: &Text) -> Result<Shape, String> {
     }
     if are_most(&examined, is_redis_monitor_line) {
         return Err(format!(
-            "This is what “redis-cli monitor” prints; the caching explainer reads it. {NEEDED}"
+            "This is what “redis-cli monitor” prints; the topic on caching reads it. {NEEDED}"
         ));
     }
     if !is_printed

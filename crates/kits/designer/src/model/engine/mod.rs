@@ -80,7 +80,7 @@ pub const SIMPLIFIED: &[&str] = &[
     "A queue orders its messages as the classic queue of its explainer does. Its workers take one \
      message for each slot, and there are no dead letters. All queues together hold at most \
      100,000 simulated messages. A CDN is one cache with a time to live: it has neither the edges \
-     nor the HTTP rules of its explainer.",
+     nor the HTTP rules of its topic.",
     "A balancer skips a crashed machine at once. Other callers notice a crash after a second, \
      except that nobody notices a crashed machine of a service that has no balancer.",
     "A balancer does not notice that a region is cut off. Autoscaling never removes a machine. \
