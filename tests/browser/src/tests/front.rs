@@ -159,6 +159,9 @@ fn the_single_file_has_its_pictures_and_pages(page: &mut Page) -> Result<()> {
         "[...document.querySelectorAll('.tiles img')].every(it => it.naturalWidth > 0)",
     )?;
     page.run("addEventListener('pointerdown', () => { window.leftAt = scrollY }, true)", &[])?;
+    // At the page's very end, the position is lost if anything adds height later. Chromium
+    // sometimes restores it by itself, which would hide that.
+    page.run("history.scrollRestoration = 'manual'; scrollTo(0, 1e6)", &[])?;
     page.click("footer a[href*=checked]")?;
     page.wait_text(".checked main", "HAProxy")?;
     page.back()?;
