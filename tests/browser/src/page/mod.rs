@@ -368,7 +368,8 @@ impl<'a> Page<'a> {
             Browser::Webkit => {
                 // WebKit shows the focus only in an active window. On the virtual display, that is
                 // the one under the pointer, which rests in the middle of the screen.
-                let (x, y) = (self.eval("screen.width >> 1")?, self.eval("screen.height >> 1")?);
+                let x = self.eval("Math.floor(screen.width / 2)")?;
+                let y = self.eval("Math.floor(screen.height / 2)")?;
                 let rect = json!({ "x": x, "y": y, "width": width, "height": height });
                 self.session.post("window/rect", &rect)?;
             }
