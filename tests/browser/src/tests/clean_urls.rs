@@ -118,7 +118,7 @@ fn download_figure(page: &Page, fragment: &str, caption: &str, site: &Path) -> R
     figure_editor::open(page, "Code")?;
     figure_editor::wait_in_preview(page, &format!("textContent.includes('{caption}')"))?;
     figure_editor::wait_in_preview(page, "querySelector('.figure-bar button')")?;
-    page.wait_text(".editor-advice", "add its files to /moving-parts/")?;
+    page.wait_text(".editor-advice", "add the files in its folder to /moving-parts/")?;
     page.press(".editor-foot", "Download the figure")?;
     let (name, _, archive) = kept(page, 0)?;
     page.wait_text(figure_editor::STATUS, &format!("The download of {name}"))?;

@@ -26,10 +26,14 @@ impl Editor {
         let is_outdated = self.draft.get().poster.is_some() && self.placeholder().poster.is_none();
         if self.can_have_poster() && is_outdated {
             return format!(
-                "The figure has changed: download it again, and add its files to {folder}."
+                "The figure has changed. Download it again, and add the files in its folder to \
+                 {folder}."
             );
         }
-        format!("Download the figure, and add its files to {folder} on your site. Keep older ones.")
+        format!(
+            "Download the figure, and add the files in its folder to {folder} on your site. Keep \
+             what is already there."
+        )
     }
 
     /// `tasks` end with the editor.
