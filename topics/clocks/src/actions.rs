@@ -67,6 +67,19 @@ impl Actions for World {
         Ok(())
     }
 
+    /// An edit of the past changes events that the rules have gone through already.
+    fn reason_to_wait(&self, _now: Micros, action: &Action) -> Option<String> {
+        let (Action::Event(_, at)
+        | Action::Write(_, at)
+        | Action::Send(_, _, at)
+        | Action::Message(_, at, ..)) = *action
+        else {
+            return None;
+        };
+        let is_past = Ms::from(at) <= self.played;
+        is_past.then(|| format!("that happens at {at} ms, so go back to an earlier event first"))
+    }
+
     fn action_buttons(&self) -> Vec<ActionButton<Action>> {
         let machines = || 0..self.plan.machines();
         let marks_on = |machine: Machine| {

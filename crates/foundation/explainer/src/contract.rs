@@ -112,6 +112,12 @@ pub trait Actions<S = <Self as Simulation>::Settings>: Simulation {
     fn ready_at(&self, now: Micros, _action: &Self::Action) -> Micros {
         now
     }
+    /// Why this action should wait for what is under way, although `act` accepts it: the model would
+    /// postpone it, or the picture would stop showing an unfinished request. A button beside an
+    /// algorithm's rules is then disabled, because it never skips to `ready_at`.
+    fn reason_to_wait(&self, _now: Micros, _action: &Self::Action) -> Option<String> {
+        None
+    }
     /// Whether an action overrides a setting, as adding a server overrides the number of servers.
     /// The opening demonstration skips such an action if the user has changed that setting. Return
     /// `false` for actions that only add load or inject faults.

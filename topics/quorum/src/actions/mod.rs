@@ -44,6 +44,24 @@ impl Actions for World {
         at
     }
 
+    /// The picture has room for one write and one read.
+    fn reason_to_wait(&self, now: Micros, action: &Action) -> Option<String> {
+        if self.must_wait(action) {
+            return Some("days are still passing".into());
+        }
+        let (kind, noun) = match action {
+            Action::Write(..) | Action::Delete(..) => (OpKind::Write, "write"),
+            Action::Read(..) => (OpKind::Read, "read"),
+            _ => return None,
+        };
+        let previous = self.ops.iter().rev().find(|op| op.is_manual && op.kind == kind)?;
+        if previous.completed.is_none() {
+            return Some(format!("the previous {noun} is still under way"));
+        }
+        let has_messages = previous.messages.iter().any(|message| message.ends_at() >= now);
+        has_messages.then(|| format!("messages of the previous {noun} are still on their way"))
+    }
+
     /// Only one action overrides a setting: skewing the clock of the node that the setting skews.
     fn replaces(action: &Action, setting: Setting) -> bool {
         setting == Setting::ClockSkew

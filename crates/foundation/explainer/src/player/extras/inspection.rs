@@ -41,4 +41,9 @@ pub trait Tracing {
     fn trace(&self, until: Micros) -> Recording;
     /// Goes to one step of an algorithm. Returns the turns that have led to the state now shown.
     fn seek_stop(&mut self, stop: Stop) -> Recording;
+    /// Why the model would refuse this action at the time `at`, if the run had no other action from
+    /// now until then.
+    fn refusal(&self, at: Micros, action: &str) -> Option<String>;
+    /// See `Actions::reason_to_wait`.
+    fn reason_to_wait(&self, action: &str) -> Option<String>;
 }

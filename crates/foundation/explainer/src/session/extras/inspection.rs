@@ -65,6 +65,22 @@ impl<E: Explainer> Tracing for Session<E> {
         self.stop = Some(stop);
         trace::record_part(stop.at, stop.events, || self.world = self.simulate_anew(stop.at))
     }
+
+    fn refusal(&self, at: Micros, action: &str) -> Option<String> {
+        let try_on_copy = || {
+            let action = link::call::read::<E::Action>(action)?;
+            self.check_moment(at)?;
+            // The world at a stop has only some of the moment's events, and cannot be continued.
+            let mut world = self.simulate_anew(self.now);
+            world.advance(at);
+            world.act(at, &action)
+        };
+        try_on_copy().err()
+    }
+
+    fn reason_to_wait(&self, action: &str) -> Option<String> {
+        self.world.reason_to_wait(self.now, &link::call::read(action).ok()?)
+    }
 }
 
 impl<E: Explainer> Session<E> {
