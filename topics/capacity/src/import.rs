@@ -20,18 +20,13 @@ const LIMIT: TextLimit = TextLimit { lines: MOST_LINES, bytes: MOST_BYTES };
 pub struct Data {
     /// The reader’s own text of the sheet. `None`: the sheet has the text of the preset.
     pub sheet: Option<Rc<str>>,
-    /// Whether the reader has just typed or moved a slider. Links leave it out, so a shared picture
-    /// has no comparison.
-    pub is_edited: bool,
 }
 
 impl Data {
     /// Keeps the text as the reader’s own sheet, unless it is equal to the preset.
     pub fn write(&mut self, example: &str, text: &str) {
         let text = cleaned(text);
-        let own = *text != *example;
-        self.sheet = own.then_some(text);
-        self.is_edited = own;
+        self.sheet = (*text != *example).then_some(text);
     }
 }
 

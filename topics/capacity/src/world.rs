@@ -41,10 +41,8 @@ pub struct World {
     pub events: Vec<Event>,
     /// The names of the lines whose values are hidden until the reader has guessed.
     pub hidden_names: Vec<String>,
-    /// The sheet before the latest action, to show what has changed.
+    /// The sheet before the latest action, whose shapes are drawn dashed.
     pub before: Option<Rc<Eval>>,
-    /// Whether the reader has just changed the sheet's text.
-    is_edited: bool,
 }
 
 impl Hash for World {
@@ -99,7 +97,6 @@ impl Simulation for World {
             events: Vec::new(),
             hidden_names: Vec::new(),
             before: None,
-            is_edited: data.is_edited && data.sheet.is_some(),
         };
         world.announce_sheet(0);
         world
@@ -231,13 +228,6 @@ impl World {
     pub fn before_latest_action(&self, line: usize) -> Option<(&Eval, usize)> {
         let before = self.before.as_deref()?;
         Some((before, before.sheet.find(self.eval.sheet.lines.get(line)?.name.as_deref()?)?))
-    }
-
-    /// The sheet whose shapes are drawn dashed: the one before the latest action, or the example
-    /// that is being edited.
-    pub fn baseline(&self) -> Option<&Eval> {
-        let is_edited_example = self.is_edited && self.is_example;
-        self.before.as_deref().or(is_edited_example.then_some(&*self.example))
     }
 
     /// The value that a line had before the latest action. `None`: there is no earlier value to

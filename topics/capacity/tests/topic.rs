@@ -524,7 +524,7 @@ fn long_chains_of_ranges_are_bounded() {
     assert!(steps <= capacity::picture::samples::MOST_SLICES + 1, "{steps}");
     assert!(player.annotated_text().notes[299].range.contains(" to "));
 
-    let data = import::Data { sheet: Some(text.into()), is_edited: false };
+    let data = import::Data { sheet: Some(text.into()) };
     let world =
         capacity::World::new(&<capacity::Settings as explainer::SettingsSchema>::new(), 0, &data);
     let swings = world.eval.tornado(299);

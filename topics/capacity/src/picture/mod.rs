@@ -316,7 +316,7 @@ impl<'a> Painter<'a> {
 
     /// The baseline, and the same line in it.
     fn baseline_line(&self, line: usize) -> Option<(&'a Eval, usize)> {
-        let baseline = self.world.baseline()?;
+        let baseline = self.world.before.as_deref()?;
         let found = baseline.sheet.find(self.eval.sheet.lines.get(line)?.name.as_deref()?)?;
         let is_alike =
             baseline.is_known(found) && baseline.quantity(found) == self.eval.quantity(line);

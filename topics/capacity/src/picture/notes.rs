@@ -68,14 +68,9 @@ impl Painter<'_> {
             Form::Day(_) => self.world.is_example,
             _ => true,
         });
-        if !outlined.any(|panel| self.earlier(panel.line).is_some()) {
-            return None;
-        }
-        Some(if self.world.before.is_some() {
-            "Dashed outline: before."
-        } else {
-            "Dashed outline: the unchanged example."
-        })
+        outlined
+            .any(|panel| self.earlier(panel.line).is_some())
+            .then_some("Dashed outline: before.")
     }
 
     /// Names the input of a service that the reader has changed, and explains the dashed outlines.

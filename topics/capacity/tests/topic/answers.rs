@@ -32,12 +32,12 @@ fn a_tenth_is_drawn_as_a_tenth_beside_its_outline() {
 }
 
 #[test]
-fn a_slider_is_compared_with_the_example_but_its_link_is_not() {
+fn a_slider_leads_to_the_picture_of_its_link() {
     let mut player = open(SERVICE);
     let text = player.text_with_slider_at(0, "3 M users").unwrap();
     player.set_text(&text);
-    assert!(says(&mut *player, "Dashed"));
-    assert!(!says(&mut *(capacity::ENTRY.open)(&player.link()).0, "Dashed"));
+    assert!(!says(&mut *player, "Dashed"));
+    assert_eq!(player.describe(), (capacity::ENTRY.open)(&player.link()).0.describe());
 }
 
 #[test]

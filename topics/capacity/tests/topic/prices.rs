@@ -281,7 +281,7 @@ fn every_offered_name_is_understood() {
     let text =
         "Daily users (DAU): 5 M users\nrow size 2 kB\nssd_price = $1/GB\nnew = 1\nlater = new × 2";
     for prices in PriceList::all() {
-        let data = capacity::import::Data { sheet: Some(text.into()), is_edited: false };
+        let data = capacity::import::Data { sheet: Some(text.into()) };
         let names = SheetEditor
             .known_names(&World::new(&Settings { prices, ..Settings::new() }, 0, &data), 3);
         assert_eq!(names.iter().filter(|known| known.name == "ssd_price").count(), 1);
