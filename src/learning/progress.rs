@@ -50,6 +50,10 @@ pub struct Missed {
     pub due: Minutes,
 }
 
+/// When a question is due that the reader has since got right. Its record stays, so that an older
+/// backup does not bring it back.
+const SETTLED: Minutes = Minutes::MAX;
+
 /// How the question of a guess is stored. Only the article asks it, while a step's own question is
 /// asked step by step.
 pub const GUESS_PREFIX: &str = "Guess: ";
@@ -61,6 +65,11 @@ fn is_guess(question: &str) -> bool {
 impl Missed {
     pub fn is_guess(&self) -> bool {
         is_guess(&self.question)
+    }
+
+    /// A step has at most one question of its own and one guess, whatever their words are by now.
+    fn is_about(&self, step: StepName, question: &str) -> bool {
+        self.step == step && self.is_guess() == is_guess(question)
     }
 }
 
@@ -127,9 +136,11 @@ impl Progress {
         self.lessons.last().filter(|visit| !visit.is_finished)
     }
 
-    /// Every missed prediction with its lesson.
+    /// Every missed prediction that is not settled, with its lesson.
     pub fn missed(&self) -> impl Iterator<Item = (&Visit, &Missed)> {
-        self.lessons.iter().flat_map(|visit| visit.missed.iter().map(move |missed| (visit, missed)))
+        let all =
+            self.lessons.iter().flat_map(|visit| visit.missed.iter().map(move |it| (visit, it)));
+        all.filter(|(_, missed)| missed.due != SETTLED)
     }
 
     /// Notes that the reader is at a step, and returns the record of that lesson.
@@ -264,7 +275,9 @@ impl Visit {
         let (mut newer, mut older) = if other.at > self.at { (other, self) } else { (self, other) };
         newer.is_finished |= older.is_finished;
         newer.reached |= older.reached;
-        older.missed.retain(|missed| newer.missed.iter().all(|known| known.step != missed.step));
+        older
+            .missed
+            .retain(|old| !newer.missed.iter().any(|it| it.is_about(old.step, &old.question)));
         newer.missed.append(&mut older.missed);
         newer
     }
@@ -289,10 +302,11 @@ impl Visit {
     /// have passed, since the reader has just seen the answer.
     pub fn answered(&mut self, question: &str, is_right: bool, now: Minutes) {
         let step = self.step;
-        let is_same =
-            |missed: &Missed| missed.step == step && missed.is_guess() == is_guess(question);
-        self.missed.retain(|missed| !is_same(missed) || (is_right && missed.due > now));
-        if !is_right {
+        if is_right {
+            let is_due = |it: &&mut Missed| it.is_about(step, question) && it.due <= now;
+            self.missed.iter_mut().filter(is_due).for_each(|missed| missed.due = SETTLED);
+        } else {
+            self.missed.retain(|missed| !missed.is_about(step, question));
             let due = now.saturating_add(DAYS_UNTIL_ASKED_AGAIN * DAY);
             self.missed.push(Missed { step, question: question.into(), due });
         }
@@ -344,6 +358,22 @@ mod tests {
                 (was_right, 2)
             );
         }
+    }
+
+    #[test]
+    fn an_older_backup_does_not_bring_back_a_settled_guess() {
+        let lesson = LessonRef::Ours { topic: "raft".into(), slug: "elect".into() };
+        let mut progress = Progress::default();
+        let mut answer = |is_right, now| {
+            let visit = progress.visit(lesson.clone(), "Elect", StepName(2), now);
+            visit.answered("Guess: who leads?", is_right, now);
+            Progress::read(&progress.write()).0
+        };
+        let backup = answer(false, 0);
+        let mut settled = answer(true, DAYS_UNTIL_ASKED_AGAIN * DAY);
+        assert_eq!(backup.missed().count(), 1);
+        settled.merge(backup);
+        assert_eq!(settled.missed().count(), 0);
     }
 
     #[test]
