@@ -478,13 +478,20 @@ fn a_mistake_in_a_slide_is_named() {
         ("Then wait.", "Then wait.\n\nWords of my own.", "takes only"),
         ("?lesson=overlap.2", "?w=2", "paste the link"),
         ("- Notes: Collect examples.", "- Until: 2s", "only “Notes:”"),
-        ("- Copies", "- {copies} copies", "needs a run"),
+        ("- Copies", "- [Copies](server-1)", "needs a run"),
         ("- Format: 2", "- Format: 1", "format 1 has no step without a run"),
     ] {
         let (_, why) =
             own::read(&LECTURE.replacen(right, wrong, 1), "", &["quorum"]).expect_err(wrong);
         assert!(why.contains(message), "{wrong}: {why}");
     }
+}
+
+#[test]
+fn braces_on_a_text_slide_are_plain_text() {
+    let lecture = LECTURE.replacen("- Copies", "- user:{id}", 1);
+    assert!(lecture != LECTURE && own::read(&lecture, "", &["quorum"]).is_ok());
+    assert_eq!(crate::prose::plain("user:{id}", &[]), "user:{id}");
 }
 
 #[test]

@@ -48,11 +48,11 @@ fn faults_of_built_in_step(entry: &Entry, step: &Step) -> Vec<String> {
 }
 
 /// The faults of texts that belong to no run: a lesson's opening and closing sections, and text
-/// slides.
+/// slides. They have no readouts, so `user:{id}` is plain text there.
 pub fn faults_without_run(texts: &[&str]) -> Vec<String> {
     let fault_of_markup = |piece| match piece {
         Piece::Term(_, name) => unknown_term(name),
-        Piece::About(_, name) | Piece::Readout(name, _) => Some(format!(
+        Piece::About(_, name) => Some(format!(
             "“{}” needs a run, and an opening, a recap or a text slide has none; move it into a \
              step with a run",
             link::shorten(name)
