@@ -25,6 +25,7 @@ use js_sys::{Object, Reflect};
 use leptos::ev;
 use leptos::prelude::*;
 use std::cell::Cell;
+use teaching::Lesson;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{KeyboardEvent, MessageEvent, Window};
 
@@ -336,7 +337,7 @@ impl Presenter {
         };
         let message = object(&[
             ("movingParts", 1.into()),
-            ("lesson", place.lesson.slug.into()),
+            ("lesson", link_of(place.lesson).into()),
             ("step", JsValue::from_f64(place.step.0 as f64)),
             ("slide", JsValue::from_f64(slide as f64)),
             ("onward", label.into()),
@@ -350,6 +351,11 @@ impl Presenter {
             }
         });
     }
+}
+
+/// The fragment from which the speaker's window gets a lesson. A teacher's own has its whole text.
+pub fn link_of(lesson: &Lesson) -> String {
+    link::write(&lesson.link(lesson.first_step()))
 }
 
 /// Returns a flag's value, and clears the flag.

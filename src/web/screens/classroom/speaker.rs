@@ -10,7 +10,7 @@
 use super::bar::Clock;
 use super::commands::Command;
 use super::paper::{Still, prose_html};
-use super::present::{GO_TO, HELLO};
+use super::present::{GO_TO, HELLO, link_of};
 use super::slide_number::{TypedNumber, TypedNumberView};
 use crate::learning::writing::byline_of_slide;
 use crate::slides::{self, Kind, Part, Slide};
@@ -168,13 +168,17 @@ fn connect(page: PageContext, report: Report, typed_number: TypedNumber) {
     });
 }
 
-/// Reads a message that `Presenter::send_state` has posted. Its field `onward` is the label of the
-/// “next” button, `passed` the seconds on the clock, and `slide` an index into the lesson's deck.
+/// Reads a message that `Presenter::send_state` has posted. Its field `lesson` is the link of the
+/// presented lesson, which this window opens unless it has that very text. `onward` is the label of
+/// the “next” button, `passed` the seconds on the clock, and `slide` an index into the lesson's deck.
 fn receive(page: PageContext, report: Report, data: &JsValue) {
     let number = |name: &str| field(data, name).as_f64().filter(|n| *n >= 0.0).map(|n| n as usize);
-    let lesson = page
-        .with_untracked(|state| order::lesson_named(state, &field(data, "lesson").as_string()?));
-    let (Some(lesson), Some(step)) = (lesson, number("step").map(StepName)) else { return };
+    let presented = field(data, "lesson").as_string().filter(|link| link.starts_with("#/"));
+    let (Some(presented), Some(step)) = (presented, number("step").map(StepName)) else { return };
+    let shown = page.with_untracked(|state| state.lesson.place.map(|place| place.lesson));
+    let Some(lesson) = shown.filter(|lesson| link_of(lesson) == presented) else {
+        return browser::redirect_to(&presented);
+    };
     report.arrived_at.set(Some(browser::now_ms()));
     report.next_label.set(field(data, "onward").as_string().unwrap_or_default());
     report.event.set(field(data, "event").as_string().unwrap_or_default());
