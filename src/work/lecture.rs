@@ -44,6 +44,12 @@ impl OpenLecture {
         self.writing.take_in(store.body(self.id))
     }
 
+    /// Whether another tab has removed the selected slide. An `edit` of it before `catch_up` brings
+    /// it back.
+    pub fn has_lost_selection(&self, store: &Store) -> bool {
+        self.writing.is_selection_missing_from(&store.body(self.id))
+    }
+
     /// Changes the lecture and saves it.
     pub fn edit<T>(&mut self, store: &mut Store, change: impl FnOnce(&mut Writing) -> T) -> T {
         let base = self.writing.text().to_string();

@@ -210,6 +210,12 @@ impl Writing {
         true
     }
 
+    /// Whether another tab's text lacks the selected slide.
+    pub fn is_selection_missing_from(&self, text: &str) -> bool {
+        let selected = self.steps().get(self.selected).filter(|_| text != self.text);
+        selected.is_some_and(|step| merge::slides::follow(&self.text, step.line, text).is_none())
+    }
+
     /// Changes whenever the selection passes to another slide without the author's doing, as when
     /// another tab removes theirs.
     pub fn selection_id(&self) -> u32 {

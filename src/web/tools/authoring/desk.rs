@@ -5,7 +5,8 @@
 //! user's work at once, and changes by other tabs are taken in.
 
 use crate::learning::writing::{Writing, needs_archive};
-use crate::web::dom::owned::effect;
+use crate::web::dom::browser;
+use crate::web::dom::owned::{effect, listen};
 use crate::web::dom::signal::{State, Trigger};
 use crate::web::dom::visit::use_visit;
 use crate::web::loading::topics;
@@ -13,6 +14,7 @@ use crate::web::state::work::{Durability, change_work, with_work, with_work_untr
 use crate::work::lecture::OpenLecture;
 use crate::work::{Id, Store};
 use explainer::Entry;
+use leptos::ev;
 use leptos::prelude::*;
 use teaching::lesson::draft::DraftStep;
 
@@ -59,14 +61,21 @@ impl Desk {
             with_work(|_| ());
             self.catch_up();
         });
+        listen(&document(), ev::focusout, move |_| browser::after_ms(0, move || self.catch_up()));
     }
 
     fn id(self) -> Id {
         self.lecture.read_value().id
     }
 
-    /// Takes in what other tabs have changed.
+    /// Takes in what other tabs have changed. The removal of a slide waits while the author is in one
+    /// of its fields: their next keystroke brings it back.
     pub fn catch_up(self) {
+        if browser::focused_within("[data-field]").is_some()
+            && with_work_untracked(|store| self.lecture.read_value().has_lost_selection(store))
+        {
+            return;
+        }
         if with_work_untracked(|store| self.lecture.write_value().catch_up(store)) {
             self.changed.notify();
             self.rebuild_form();
