@@ -137,8 +137,8 @@ fn field<T>(
 
 fn read_link(fragment: &str) -> Option<Link> {
     let (link, complaints) = link::parse(fragment);
-    // One part is the title.
-    (complaints.is_empty() && link.parts.len() <= MOST_EXERCISES + 1).then_some(link)
+    // Two parts are the title and the seal.
+    (complaints.is_empty() && link.parts.len() <= MOST_EXERCISES + 2).then_some(link)
 }
 
 impl Reply {

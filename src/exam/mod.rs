@@ -43,6 +43,7 @@ const READING_SECONDS: u64 = 30;
 const TITLE: &str = "title";
 const STUDENTS: &str = "students";
 pub const SECRET: &str = "secret";
+const SEAL: &str = "seal";
 const SHOW: &str = "show";
 
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -53,6 +54,9 @@ pub struct Exam {
     pub seed: u64,
     /// Decides the variants on paper and in a quiz. Without it, they follow from the seed.
     pub secret: Option<Secret>,
+    /// Students have it in the homework's link, and their stored answers are sealed with it. Without
+    /// it, the seal follows from the seed.
+    pub seal: Option<Secret>,
     pub students: usize,
     pub exercises: Vec<Exercise>,
 }
@@ -101,8 +105,7 @@ impl Exam {
     /// Begins an exam from a link. A topic's name in it stands for all of the topic's exercises.
     pub fn new(link: &Link, seed: u64, ours: &[Exercise]) -> Result<Exam, String> {
         let exercises = url::named(link, ours)?;
-        let mut exam =
-            Exam { title: String::new(), seed, secret: None, students: USUAL_STUDENTS, exercises };
+        let mut exam = Exam { seed, students: USUAL_STUDENTS, exercises, ..Exam::default() };
         for (key, value) in &link.parts {
             match key.as_str() {
                 TITLE => exam.title = read_title(value)?,
@@ -112,7 +115,8 @@ impl Exam {
                                 “As homework”"
                         .into());
                 }
-                SECRET => exam.secret = Some(Secret::read(value)?),
+                SECRET => exam.secret = Some(Secret::read(SECRET, value)?),
+                SEAL => exam.seal = Some(Secret::read(SEAL, value)?),
                 // These are read elsewhere.
                 SHOW if Page::named(value).is_some() => {}
                 OURS | OWN | url::TOPICS => {}
@@ -155,6 +159,7 @@ impl Exam {
         if !self.title.is_empty() {
             link.parts.push((TITLE.into(), self.title.clone()));
         }
+        link.parts.extend(self.seal.map(|seal| (SEAL.into(), seal.to_string())));
         link
     }
 
@@ -193,12 +198,15 @@ pub fn code_of(link: &Link) -> String {
     short_digest(&identity_of(link))
 }
 
-/// An exam's seed and its exercises.
+/// An exam's seed, its exercises and its seal.
 fn identity_of(link: &Link) -> String {
     let exercises = link.parts.iter().filter(|(key, _)| key == OURS || key == OWN);
     let texts: Vec<_> =
         exercises.map(|(_, value)| link::packed::unpack(value).unwrap_or_default()).collect();
-    format!("{} {}", link.seed.unwrap_or_default(), texts.join(","))
+    let seal = link.parts.iter().rfind(|(key, _)| key == SEAL);
+    let seal =
+        seal.map_or(String::new(), |(_, digits)| format!(" {}", digits.to_ascii_lowercase()));
+    format!("{} {}{seal}", link.seed.unwrap_or_default(), texts.join(","))
 }
 
 fn heading_of(title: &str) -> &str {

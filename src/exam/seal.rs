@@ -1,6 +1,6 @@
-//! Encrypts students' answers for a storage that other pages can read, as every local file can in
-//! Chromium. The key comes from the homework's link, which the students and their teacher have
-//! anyway, and which is stored nowhere in the clear.
+//! Encrypts students' answers for a storage that other pages can read, as all sites under
+//! `owner.github.io` can, and all local files in Chromium. The key comes from the homework's link,
+//! which the students and their teacher have anyway, and which is stored nowhere in the clear.
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD_NO_PAD as BASE64;

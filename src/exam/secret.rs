@@ -1,4 +1,5 @@
-//! The part of an exam's address that only the teacher has.
+//! The random parts of an exam's address: the secret that only the teacher has, and the seal of the
+//! students' answers.
 
 use sha2::{Digest, Sha256};
 use std::fmt;
@@ -10,12 +11,13 @@ const DIGITS: usize = 32;
 pub struct Secret(pub u128);
 
 impl Secret {
-    pub fn read(text: &str) -> Result<Secret, String> {
+    /// `name` is the part's key in the address.
+    pub fn read(name: &str, text: &str) -> Result<Secret, String> {
         let is_whole = text.len() == DIGITS && text.bytes().all(|digit| digit.is_ascii_hexdigit());
         match u128::from_str_radix(text, 16) {
             Ok(bits) if is_whole => Ok(Secret(bits)),
             _ => Err(format!(
-                "the secret must have {DIGITS} hexadecimal digits; copy the whole address"
+                "the {name} must have {DIGITS} hexadecimal digits; copy the whole address"
             )),
         }
     }

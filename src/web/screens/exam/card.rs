@@ -2,8 +2,8 @@
 //! three ways to give the exam to a class: on paper, as homework, or as a quiz.
 
 use super::quiz::QuizExport;
-use super::secrecy::{SecretWarning, fresh_secret};
-use super::{NO_PROOF, fresh_seed, sentence};
+use super::secrecy::{SecretWarning, drawn_anew};
+use super::{NO_PROOF, sentence};
 use crate::exam::{Exam, Page, paper, read_students, read_title};
 use crate::web::dom::owned::{Tasks, effect};
 use crate::web::dom::signal::State;
@@ -20,7 +20,7 @@ pub fn ExamCard(exam: State<Exam>, heading: NodeRef<html::H2>) -> impl IntoView 
     });
     let students_mistake = State::new(None);
     let renew = move |_| {
-        let renewed = Exam { seed: fresh_seed(), secret: fresh_secret(), ..exam.get_untracked() };
+        let renewed = drawn_anew(exam.get_untracked());
         open_anew(&renewed.fragment(Page::Choice), None);
     };
     view! {

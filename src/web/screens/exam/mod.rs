@@ -96,7 +96,7 @@ fn page(
     let exam = if link.seed.is_some() {
         Exam::read(&link, built_in)?
     } else {
-        Exam { secret: secrecy::fresh_secret(), ..Exam::new(&link, fresh_seed(), built_in)? }
+        secrecy::drawn_anew(Exam::new(&link, 0, built_in)?)
     };
     let page = Page::of(&link);
     secrecy::write_address(&exam, page);
@@ -106,11 +106,6 @@ fn page(
         Page::Key => view! { <KeyPage exam /> }.into_any(),
         Page::Marks => view! { <MarksPage exam /> }.into_any(),
     })
-}
-
-/// The key of the students' stored answers comes from the seed, so it must be hard to guess.
-fn fresh_seed() -> u64 {
-    (js_sys::Math::random() * 1e15) as u64
 }
 
 #[component]

@@ -24,8 +24,14 @@ const EXPOSED: &str = "Students can work out this paper’s key from the homewor
 const EFFECT: &str =
     "With a secret, the papers, key and quiz get new numbers. The homework stays the same.";
 
+/// The same exercises with other numbers, another secret and another seal.
+pub fn drawn_anew(exam: Exam) -> Exam {
+    let seed = (js_sys::Math::random() * 1e15) as u64;
+    Exam { seed, secret: fresh_secret(), seal: fresh_secret(), ..exam }
+}
+
 /// `None` if the browser has no cryptographic random numbers.
-pub fn fresh_secret() -> Option<Secret> {
+fn fresh_secret() -> Option<Secret> {
     let bytes = js_sys::Uint8Array::new_with_length(size_of::<u128>() as u32);
     let crypto = browser::field(&js_sys::global(), "crypto");
     browser::call_method(&crypto, "getRandomValues", &[&bytes])?;

@@ -165,7 +165,7 @@ fn only_the_teacher_s_address_leads_to_the_key(page: &mut Page) -> Result<()> {
     equal("warnings", page.count(".exam-exposed")?, 0)?;
     equal(
         "a secret in the printed address",
-        page.eval("/[0-9a-f]{32}/.test(location.hash)")?,
+        page.eval("/secret=[0-9a-f]{32}/.test(location.hash)")?,
         json!(false),
     )?;
     page.assert_clean()
