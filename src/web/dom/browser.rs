@@ -514,6 +514,14 @@ pub fn call_method(object: &JsValue, name: &str, arguments: &[&JsValue]) -> Opti
     method.apply(object, &arguments).ok()
 }
 
+/// Whether the browser has loaded this file for a reload, Back or Forward.
+pub fn is_revisit() -> bool {
+    let performance = field(&js_sys::global(), "performance");
+    let entries = call_method(&performance, "getEntriesByType", &[&"navigation".into()]);
+    let kind = field(&field(&entries.unwrap_or_default(), "0"), "type").as_string();
+    kind.is_some_and(|kind| kind == "reload" || kind == "back_forward")
+}
+
 /// The reader's clock, in seconds since 1970.
 pub fn clock_s() -> u64 {
     (js_sys::Date::now() / 1_000.0) as u64

@@ -14,6 +14,7 @@ pub mod markup;
 pub mod notice;
 pub mod observers;
 pub mod owned;
+pub mod reading_place;
 pub mod remount;
 pub mod rows;
 pub mod signal;

@@ -1,58 +1,17 @@
 //! Shows a page that the build has prerendered as HTML: an article, or the front page.
 //!
 //! If the browser has loaded that page's own file, the content is already in the document.
-//! Otherwise this module fetches the file, inserts its content, and restores the scroll position.
+//! Otherwise this module fetches the file and inserts its content. Either way, the reader comes back
+//! to their place.
 
 use super::bind::{self, Bound};
 use super::owned::listen;
-use super::storage::Store;
-use super::visit::use_visit;
+use super::reading_place::ReadingPlace;
 use super::{browser, markup, site};
 use crate::markup::address::{self, MARKS};
 use crate::markup::handle::{self, Handle};
 use leptos::ev;
 use leptos::prelude::*;
-
-/// Holds a `Position` during a reload. The browser cannot restore the position in content that is
-/// fetched later.
-const SCROLL_KEY: &str = "moving-parts.scroll.1";
-
-/// How far the reader has scrolled at an address.
-#[derive(Clone, Copy)]
-struct Position {
-    address_hash: u64,
-    y: u32,
-}
-
-impl Position {
-    fn now() -> Position {
-        Position { address_hash: sim::digest(&browser::here()), y: browser::scroll_y() as u32 }
-    }
-
-    fn is_here(&self) -> bool {
-        self.address_hash == sim::digest(&browser::here())
-    }
-
-    fn store(self) {
-        Store::Tab.set(SCROLL_KEY, &format!("{} {}", self.address_hash, self.y));
-    }
-
-    fn take_stored() -> Option<Position> {
-        let text = Store::Tab.get(SCROLL_KEY)?;
-        Store::Tab.remove(SCROLL_KEY);
-        let (address_hash, y) = text.split_once(' ')?;
-        Some(Position { address_hash: address_hash.parse().ok()?, y: y.parse().ok()? })
-    }
-}
-
-/// Where the reader last left for another screen.
-struct LeftAt(Option<Position>);
-
-impl Default for LeftAt {
-    fn default() -> LeftAt {
-        LeftAt(Position::take_stored())
-    }
-}
 
 /// The content of a prerendered page.
 pub enum Written {
@@ -106,24 +65,34 @@ pub fn load(name: &str) -> impl Future<Output = Option<Written>> + use<> {
 impl Written {
     /// Shows the content, and returns its outermost element for the screen to attach behaviour to.
     pub fn mount(self) -> Bound {
-        let left_at = use_visit::<LeftAt>();
+        let is_fetched = matches!(self, Written::Fetched(_));
         if let Written::Fetched(html) = self {
-            insert(&html, left_at.with_value(|left_at| left_at.0));
-            listen(&window(), ev::pagehide, |_| Position::now().store());
+            insert(&html);
         }
         let root = bind::body().find(handle::WRITTEN);
         site::bind_local_links(&root);
         site::load_pictures(&root);
         root.set_attr("data-alive", Some(""));
-        // Any click may lead to another screen, so it records the position to come back to.
-        root.on(ev::click, move |_| left_at.set_value(LeftAt(Some(Position::now()))));
+        let name = shown();
+        // A file that a link has loaded begins at its top, as any other does.
+        if let Some(place) =
+            ReadingPlace::take(&name).filter(|_| is_fetched || browser::is_revisit())
+        {
+            place.restore(&root);
+        }
+        // Any click may lead to another screen.
+        let shown = root.clone();
+        let keep_place = move || ReadingPlace::of(&shown).store(&name);
+        let on_click = keep_place.clone();
+        root.on(ev::click, move |_| on_click());
+        listen(&window(), ev::pagehide, move |_| keep_place());
         root
     }
 }
 
 /// Adds fetched content to the document, and sets the focus and the scroll position as the browser
 /// would after loading that page.
-fn insert(html: &str, left_at: Option<Position>) {
+fn insert(html: &str) {
     remove();
     let root = markup::parse(html);
     if let Some((body, root)) = document().body().zip(root.element()) {
@@ -133,9 +102,8 @@ fn insert(html: &str, left_at: Option<Position>) {
     // A step of an essay has no heading, and takes the focus itself.
     let section = place.clone().map_or(root, Bound::from);
     section.select("h1, h2, h3").unwrap_or(section).set_attr("tabindex", Some("-1")).focus();
-    match (left_at.filter(Position::is_here), place) {
-        (Some(position), _) => browser::scroll_to(position.y.into()),
-        (None, Some(place)) => place.scroll_into_view(),
-        (None, None) => browser::scroll_to(0.0),
+    match place {
+        Some(place) => place.scroll_into_view(),
+        None => browser::scroll_to(0.0),
     }
 }
