@@ -15,6 +15,7 @@ mod section;
 
 pub use compact::svg_in_both_themes;
 pub use pictures::{Pictures, Stills};
+pub use section::pictured_run;
 
 use crate::explainers::{TOPICS, find};
 use crate::markup::top_bar::{Depth, Topic, topic_bar};

@@ -34,7 +34,7 @@ pub fn section(
         handout::quoted(entry, step, &*run)
     };
     let screens = [Screen::in_article(step), Screen::ARTICLE_PHONE];
-    let mut with_rules = step.rules().map(|_| at_first_event(entry, step));
+    let mut with_rules = step.rules().map(|_| pictured_run(entry, step));
     let pictured = with_rules.as_mut().map_or(&mut run, |(run, _)| run);
     let picture = frame(pictures.add_still(&mut **pictured, step, &name, screens));
 
@@ -98,8 +98,9 @@ fn mark_under_figure(step: &Step) -> Html {
     if step.task.is_some() { Described::Solution.mark() } else { run_marks::mark_with_reset() }
 }
 
-/// The run of a step with rules as its figure opens, and all its events.
-fn at_first_event(entry: &Entry, step: &Step) -> (Box<dyn Player>, Walkthrough) {
+/// The run of a step as its figure opens: at the first event of its rules, or else at its end. Also
+/// returns all those events.
+pub fn pictured_run(entry: &Entry, step: &Step) -> (Box<dyn Player>, Walkthrough) {
     let mut run = handout::run(entry, step);
     let walkthrough = Walkthrough::of_step(step, &*run, run.now());
     let first = walkthrough.beside(&*run).first();

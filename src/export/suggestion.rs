@@ -54,7 +54,7 @@ pub fn control_for(
     setting: &Setting,
     run: &dyn Player,
 ) -> Option<Control> {
-    let scale = Scale::of(question, setting, run, None).filter(|scale| scale.has_effect(run))?;
+    let scale = Scale::of(question, setting, run).filter(|scale| scale.has_effect(run))?;
     let key = setting.key;
     let own_label = |value: &str| {
         let (_, label) = setting.values.iter().find(|(known, _)| known == value)?;

@@ -202,8 +202,7 @@ impl PageState {
         self.edit(Edit::Settings, None, |state| {
             for Assignment { key, value, .. } in assignments {
                 if let Some(index) = state.setting_index(key) {
-                    state.note_chosen(index);
-                    state.set_setting(state.comparison.side, index, *value);
+                    state.set_setting(state.edited_side, index, *value);
                 }
             }
         });
@@ -214,8 +213,8 @@ impl PageState {
     pub fn select(&mut self, subject: Option<Subject>) {
         let was_hidden = self.is_diagram_hidden();
         self.follow(subject.filter(|clicked| self.run().followed() != Some(*clicked)));
-        self.is_diagram_offered =
-            was_hidden && self.run().has_diagram() && !self.environment.is_embedded();
+        let has_diagram = self.run().followed().is_some() && self.run().has_diagram();
+        self.is_diagram_offered = was_hidden && has_diagram && !self.environment.is_embedded();
     }
 
     pub fn follow(&mut self, subject: Option<Subject>) {
@@ -225,12 +224,6 @@ impl PageState {
         if self.has_sliders() {
             // The followed quantity is an input of a calculator's studies.
             self.changes.add(&[Changed::Input]);
-        }
-    }
-
-    pub(super) fn note_chosen(&mut self, index: usize) {
-        if !self.chosen_settings.contains(&index) {
-            self.chosen_settings.push(index);
         }
     }
 }

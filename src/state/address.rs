@@ -1,5 +1,6 @@
 //! The page's state as a link.
 
+use super::question::Exploring;
 use super::{Host, PageState, Place, first_view};
 use explainer::revision;
 use explainer::session::LEFT_OUT;
@@ -57,19 +58,18 @@ impl PageState {
         if self.lesson.attempt.is_some() { self.link_to_explore() } else { self.address() }
     }
 
-    /// The link to the page as it is.
+    /// The link to the page as it is, without the user's estimate if the run comes from one.
     pub fn address(&self) -> Link {
-        let mut link = self.link();
-        link.parts.extend(self.layers_parameter());
-        link.parts.extend(self.question_parameter());
+        let mut link = self.own_address();
+        link.parts.retain(|(key, _)| !link::is_of_estimate(key));
         link
     }
 
-    /// The link in the browser's address bar. Unlike a shared one, it has the user's estimate if the
-    /// run comes from one.
+    /// The link in the browser's address bar, from which a reload builds the same screen.
     pub fn own_address(&self) -> Link {
-        let mut link = self.address();
-        link.parts.extend_from_slice(self.origin());
+        let mut link = self.link();
+        link.parts.extend(self.view_parameters());
+        link.parts.extend(self.exploring().map(Exploring::link_parameters).unwrap_or_default());
         link
     }
 

@@ -14,8 +14,6 @@ pub struct Calculator {
     /// Whether pictures and readouts have yet to follow the latest keystroke. A long sheet is slow
     /// to lay out, so only the results of its lines follow at once.
     pub is_typing: bool,
-    /// Whether the user has typed since the question was opened.
-    pub(super) has_typed: bool,
     /// When the latest edit was recorded.
     pub(super) edited_ms: f64,
     /// When sampled results were last shown.

@@ -162,7 +162,7 @@ mod tests {
         let mut state = open_heavy("#/kafka?explore=crash");
         let question = state.question().unwrap();
         let setting = &question.settings[0];
-        let scale = questions::Scale::of(question, setting, state.extras().unwrap(), None).unwrap();
+        let scale = questions::Scale::of(question, setting, state.extras().unwrap()).unwrap();
         asking::choose_stop(&mut state, &scale, 2);
         assert!(state.runs.is_busy());
         asking::play_story(&mut state);

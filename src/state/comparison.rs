@@ -9,14 +9,6 @@ use explainer::player::SettingsAccess;
 use explainer::{Assignment, PlainPlayer, Player, SettingSpec};
 use link::Complaint;
 
-#[derive(Default)]
-pub struct Comparison {
-    /// The run whose settings and text the user edits.
-    pub side: Side,
-    /// The settings that were changed in both runs when the comparison began.
-    pub(super) on_both: Vec<Suggested>,
-}
-
 /// A setting for which a comparison suggests a value.
 pub(super) struct Suggested {
     /// The setting's index in the schema.
@@ -99,13 +91,13 @@ pub fn usable_overrides(
 impl PageState {
     pub fn set_side(&mut self, side: Side) {
         self.end_series();
-        self.comparison.side = if self.runs.wants_second() { side } else { Side::First };
-        self.changes.add(&[Changed::Results, Changed::Text]);
+        self.edited_side = if self.runs.wants_second() { side } else { Side::First };
+        self.changes.add(&[Changed::Results, Changed::Text, Changed::Link]);
     }
 
     /// The run whose settings and text the user edits.
     pub fn edited_run(&self) -> &dyn PlainPlayer {
-        self.runs.get(self.comparison.side).unwrap_or(self.run())
+        self.runs.get(self.edited_side).unwrap_or(self.run())
     }
 
     /// The same run with its topic's extras.
@@ -122,7 +114,7 @@ impl PageState {
     pub(super) fn end_comparison(&mut self) {
         self.runs.overrides.clear();
         self.runs.set_second(None);
-        self.comparison.side = Side::First;
+        self.edited_side = Side::First;
         self.input_changed();
     }
 

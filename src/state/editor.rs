@@ -29,10 +29,9 @@ pub fn set_text(state: &mut PageState, text: &str) -> bool {
 fn edit_text(state: &mut PageState, text: &str, series: Option<Series>) -> bool {
     let is_accepted = check_text(state, text);
     if is_accepted {
-        if shows_text_of_question(state) {
+        if state.question().is_some() && state.latest_edit() != Some(Edit::Data) {
             // The browser's Back button returns to the question as it was.
             state.leave_address();
-            state.calculator.has_typed = true;
         }
         state.edit(Edit::Data, series, |state| {
             // A form's text is another design, and not other numbers for the same question.
@@ -43,11 +42,6 @@ fn edit_text(state: &mut PageState, text: &str, series: Option<Series>) -> bool 
         });
     }
     is_accepted
-}
-
-/// Whether the user has not typed into the open question's text yet.
-fn shows_text_of_question(state: &PageState) -> bool {
-    state.question().is_some() && !state.calculator.has_typed
 }
 
 /// Whether the editor can hold all of this text. If not, a message says why.
@@ -80,12 +74,12 @@ fn replace_text(state: &mut PageState, text: &str) {
     let keeps_picture = state.runs.are_compared()
         || state.environment.is_embedded()
         || state.latest_question().is_some();
-    let Some(run) = state.runs.get_mut(state.comparison.side) else { return };
+    let Some(run) = state.runs.get_mut(state.edited_side) else { return };
     run.set_text(text);
     if !keeps_picture {
         show_rows(&mut **run);
     }
-    if state.comparison.side == Side::Second {
+    if state.edited_side == Side::Second {
         // The second run is stored as its differences from the first. The new text replaces the
         // old one there, and the settings that it overrides.
         let text_key = run.text_link_key();

@@ -1,8 +1,9 @@
 //! Undo and Redo for all that the user does to a run.
 
 use super::history::{History, Series};
+use super::question::Exploring;
 use super::runs::Overrides;
-use super::{PageState, Question, Side};
+use super::{PageState, Side};
 use explainer::player::{HistoryDirection, Version};
 use sim::Micros;
 
@@ -20,6 +21,8 @@ pub(super) enum Edit {
     Data,
     /// Leads to another run.
     Run,
+    /// Leads to a question or out of one. The user has made nothing by it.
+    Visit,
 }
 
 /// What Undo brings back.
@@ -28,13 +31,12 @@ pub struct Snapshot {
     /// The kind of edit that separates this snapshot from the next one towards the present.
     pub(super) edit: Edit,
     pub(super) settings: Vec<i64>,
-    pub(super) question: Option<&'static Question>,
+    pub(super) exploring: Exploring,
     parts: explainer::Parts,
     input: Input,
     /// `None` unless runs are compared.
-    overrides: Option<Overrides>,
-    chosen_settings: Vec<usize>,
-    now: Micros,
+    pub(super) overrides: Option<Overrides>,
+    pub(super) now: Micros,
 }
 
 /// What is kept of the first run.
@@ -62,8 +64,9 @@ impl Snapshot {
         Snapshot { now, ..self }
     }
 
-    pub(super) fn without_question(self) -> Snapshot {
-        Snapshot { question: None, ..self }
+    /// The same, to be restored with its own moment and layers.
+    pub(super) fn visited(self) -> Snapshot {
+        Snapshot { edit: Edit::Visit, ..self }
     }
 
     pub(super) fn version(&self) -> Option<Version> {
@@ -83,6 +86,17 @@ impl PageState {
     /// `None` after Undo.
     pub(super) fn before_latest_edit(&self) -> Option<&Snapshot> {
         if self.has_undone { None } else { self.history.peek(HistoryDirection::Back) }
+    }
+
+    /// The kind of the edit that was made, undone or redone last.
+    pub(super) fn latest_edit(&self) -> Option<Edit> {
+        let side = if self.has_undone { HistoryDirection::Forward } else { HistoryDirection::Back };
+        Some(self.history.peek(side)?.edit)
+    }
+
+    /// The snapshots to which Undo leads and then the present one.
+    pub(super) fn snapshots_so_far(&self) -> Vec<Snapshot> {
+        self.history.earlier().iter().cloned().chain(self.snapshot(Edit::Run)).collect()
     }
 
     /// If the latest edit was one of settings: the index and the former value of each.
@@ -116,11 +130,10 @@ impl PageState {
         Some(Snapshot {
             edit,
             settings: self.setting_values(Side::First),
-            question: self.question,
+            exploring: self.exploring.clone(),
             parts: self.chosen_parts,
             input,
             overrides: self.runs.wants_second().then(|| self.runs.overrides.clone()),
-            chosen_settings: self.chosen_settings.clone(),
             now: self.runs.now(),
         })
     }
@@ -154,7 +167,7 @@ impl PageState {
         let is_unchanged = !self.runs.is_replacing_first()
             && before.input.is_same(&after.input)
             && before.overrides == after.overrides
-            && before.question == after.question;
+            && before.exploring == after.exploring;
         if is_unchanged {
             return;
         }
@@ -198,11 +211,10 @@ impl PageState {
             Some(overrides) => self.runs.ask_for_second(overrides),
             None => self.end_comparison(),
         }
-        self.question = wanted.question;
+        self.exploring = wanted.exploring;
         let plays_on =
             if keeps_moment { self.playback.is_playing } else { self.has_moving_question() };
-        self.chosen_settings = wanted.chosen_settings;
-        if wanted.edit == Edit::Run {
+        if matches!(wanted.edit, Edit::Run | Edit::Visit) {
             self.chosen_parts = wanted.parts;
         }
         self.pause();

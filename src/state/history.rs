@@ -60,6 +60,11 @@ impl<V> History<V> {
         }
     }
 
+    /// The versions to which Undo leads, the oldest first.
+    pub fn earlier(&self) -> &[V] {
+        &self.earlier
+    }
+
     /// Exchanges the current version for the previous or the next one.
     pub fn step(&mut self, direction: HistoryDirection, current: V) -> Option<V> {
         let (from, to) = match direction {

@@ -3,7 +3,6 @@
 use super::edits::Snapshot;
 use super::history::History;
 use super::place::{OwnLesson, Place};
-use super::steps::attempt::Press;
 use super::steps::run_on::{Ending, StepResult};
 use super::{Host, PageState};
 use explainer::{Entry, PlainOpening, PlainPlayer, Readout};
@@ -58,10 +57,10 @@ pub struct LessonState {
     pub is_solved: bool,
     /// The user's changes to the step's run.
     pub attempt: Option<Attempt>,
-    /// What each of the user's actions in the step has replaced. The latest is last.
-    pub(super) presses: Vec<Press>,
     /// How far the run of `attempt` goes on after its planned end.
     pub(super) ending: Ending,
+    /// The times of the events of a step with rules, once they are recorded for its present run.
+    pub(super) event_times: Vec<Micros>,
     /// The time of the last event of a step with rules, if its figure rests there.
     pub(super) last_event_at: Option<Micros>,
     /// The step's results that a changed run waits for, once they are known.
@@ -70,6 +69,8 @@ pub struct LessonState {
     pub(super) evidence_before_action: Option<Evidence>,
     /// The step to which “Back to the lesson” returns.
     pub waiting: Option<Place>,
+    /// Whether that step is a figure of the article.
+    pub waits_in_article: bool,
     /// Whether the run differs from the lesson's, because the link had settings or actions of its
     /// own. The step's text would not fit such a run.
     pub is_altered: bool,
@@ -168,6 +169,7 @@ impl LessonState {
     pub(super) fn set_attempt(&mut self, attempt: Option<Attempt>) {
         self.attempt = attempt;
         self.ending = Ending::default();
+        self.event_times.clear();
         self.last_event_at = None;
         self.evidence_before_action = None;
     }

@@ -31,7 +31,6 @@ pub mod explore;
 mod first_view;
 pub mod history;
 mod hurry;
-mod layers;
 mod lesson;
 mod messages;
 mod opening;
@@ -48,6 +47,7 @@ pub mod steps;
 pub(crate) mod tests;
 mod topic;
 mod transport;
+mod view;
 mod workbench;
 
 pub use address::HistoryEntry;
@@ -66,6 +66,7 @@ pub use question::{Asked, Question};
 pub use runs::Side;
 pub use steps::onward::NextAction;
 pub use topic::Topic;
+pub use view::Tab;
 
 use explainer::{Parts, PlainPlayer, Player, View};
 use sim::Micros;
@@ -82,18 +83,15 @@ pub struct PageState {
     pub topic: Topic,
     pub runs: runs::Runs,
     pub playback: playback::Playback,
-    pub comparison: comparison::Comparison,
+    /// The run of a comparison whose settings and text the user edits.
+    pub edited_side: Side,
+    pub tab: Tab,
     pub lesson: lesson::LessonState,
     pub calculator: calculator::Calculator,
     pub messages: messages::Messages,
     /// The optional parts of the picture that the user wants to see.
     chosen_parts: Parts,
-    /// The indices of the settings that the user has chosen on this page.
-    chosen_settings: Vec<usize>,
-    question: Option<&'static Question>,
-    /// The key of the question's setting that the user has touched last. The chart varies it.
-    charted_key: &'static str,
-    visited: question::Visited,
+    exploring: question::Exploring,
     question_handlers: Option<question::Handlers>,
     history: edits::Edits,
     /// Whether the latest step in the history was Undo.
@@ -117,18 +115,13 @@ impl PageState {
             chosen_parts: runs.first().first_parts(),
             runs,
             playback: Default::default(),
-            comparison: Default::default(),
+            edited_side: Side::First,
+            tab: Tab::default(),
             lesson,
             calculator: Default::default(),
             messages,
-            chosen_settings: Vec::new(),
-            question: asked.as_ref().map(|asked| asked.question),
-            charted_key: asked.as_ref().map_or("", |asked| asked.charted_key),
             question_handlers: asked.as_ref().map(|asked| asked.handlers),
-            visited: question::Visited {
-                origin: asked.map(|asked| asked.origin).unwrap_or_default(),
-                ..Default::default()
-            },
+            exploring: asked.map(|asked| asked.exploring).unwrap_or_default(),
             history: Default::default(),
             has_undone: false,
             is_diagram_offered: false,
@@ -138,7 +131,7 @@ impl PageState {
             is_cancelling: false,
             changes: Changes::default(),
         };
-        state.read_layers(&link);
+        state.read_view(&link);
         state.check_own_step();
         state.input_changed();
         if link.play {

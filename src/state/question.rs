@@ -1,13 +1,16 @@
-//! The question that Explore asks about the run. `explore::asking` opens one, and moves its
-//! controls. `explore::own_simulation` leads out of it, and back.
+//! What Explore shows around the run: its question, its chart, and where the run has come from. All
+//! of that is in the page's link. `explore::asking` opens a question, and moves its controls.
+//! `explore::own_simulation` leads out of it, and back.
 
-use super::PageState;
-use super::edits::Snapshot;
-use link::{Link, QUESTION_KEY};
+use super::{Changed, PageState};
+use link::QUESTION_KEY;
 
 pub use questions::Question;
 
-/// What a page does while a question is open. These are pointers, so that a figure, which has no
+/// In a link, it names the question that the user has left for their own simulation.
+pub(super) const FROM_KEY: &str = "explore.from";
+
+/// What a page does while it has a question. These are pointers, so that a figure, which has no
 /// question, does not download that code.
 #[derive(Clone, Copy)]
 pub(super) struct Handlers {
@@ -16,59 +19,80 @@ pub(super) struct Handlers {
     pub start_over: fn(&mut PageState, &'static Question),
 }
 
-/// A question, and the setting that its chart varies.
+/// What a link says about Explore.
 pub struct Asked {
-    pub question: &'static Question,
-    /// Empty for the first one.
-    pub charted_key: &'static str,
-    /// The parameters of the estimate from which the run has its sizes, if it does.
-    pub(super) origin: Vec<(String, String)>,
+    pub(super) exploring: Exploring,
     pub(super) handlers: Handlers,
 }
 
-/// What Explore remembers as the user goes between the questions and their own simulation.
-#[derive(Default)]
-pub(super) struct Visited {
-    /// The last run to which the latest question applied.
-    pub question: Option<Snapshot>,
-    /// The user's own simulation, while a question is open.
-    pub simulation: Option<Snapshot>,
-    /// The parameters of the user's own sheet in a calculator.
-    pub sheet: Option<Link>,
-    /// The question of a link whose run it does not apply to. Only its chart is shown.
-    pub of_link: Option<&'static Question>,
-    /// See `Asked::origin`. It lasts until a run opens that has nothing to do with the estimate.
-    pub origin: Vec<(String, String)>,
+/// What a question has to do with the run.
+#[derive(Clone, Copy, Default, PartialEq)]
+pub(super) enum Relation {
+    #[default]
+    Open,
+    /// A link has named it with a run to which it does not apply. Only its chart is shown.
+    Charted,
+    /// The run is the user's own simulation, which has come from it.
+    Left,
+}
+
+/// It is replaced as a whole when another run opens, and Undo brings it back as a whole.
+#[derive(Clone, Default, PartialEq)]
+pub(super) struct Exploring {
+    pub question: Option<&'static Question>,
+    pub relation: Relation,
+    /// The key of the question's setting that its chart varies. Empty for the first one.
+    pub charted_key: &'static str,
+    /// The link's other parameters for Explore, and those of an estimate that gave the run its sizes.
+    pub parameters: Vec<(String, String)>,
+}
+
+impl Exploring {
+    pub fn question_if(&self, relations: &[Relation]) -> Option<&'static Question> {
+        self.question.filter(|_| relations.contains(&self.relation))
+    }
+
+    pub fn link_parameters(&self) -> Vec<(String, String)> {
+        let of_question = self.question.map(|question| {
+            let key = if self.relation == Relation::Left { FROM_KEY } else { QUESTION_KEY };
+            let chart = question.charted_settings().skip(1).find(|it| it.key == self.charted_key);
+            (key.into(), chart.map_or(question.name.into(), |it| question.chart_name(it)))
+        });
+        of_question.into_iter().chain(self.parameters.iter().cloned()).collect()
+    }
 }
 
 impl PageState {
-    /// The open question. `None` while a lesson is shown: the question returns when it ends.
+    /// `None` while a lesson is shown: all of it returns when that ends.
+    pub(super) fn exploring(&self) -> Option<&Exploring> {
+        self.lesson.place.is_none().then_some(&self.exploring)
+    }
+
+    /// The open question.
     pub fn question(&self) -> Option<&'static Question> {
-        if self.lesson.place.is_none() { self.question } else { None }
+        self.exploring()?.question_if(&[Relation::Open])
     }
 
     /// The question whose chart is shown.
     pub fn charted_question(&self) -> Option<&'static Question> {
-        self.question.or(self.visited.of_link).filter(|_| self.lesson.place.is_none())
+        self.exploring()?.question_if(&[Relation::Open, Relation::Charted])
     }
 
     /// The open question, or the one from which the user's own simulation has come.
     pub fn latest_question(&self) -> Option<&'static Question> {
-        let left = self.visited.question.as_ref().and_then(|before| before.question);
-        self.charted_question().or(left.filter(|_| self.lesson.place.is_none()))
+        self.exploring()?.question
     }
 
-    /// The question and its chart, as a parameter of a link.
-    pub(super) fn question_parameter(&self) -> Option<(String, String)> {
-        let question = self.charted_question()?;
-        let other_chart = question.charted_settings().skip(1).find(|it| it.key == self.charted_key);
-        let value = other_chart.map_or(question.name.into(), |it| question.chart_name(it));
-        Some((QUESTION_KEY.into(), value))
+    /// The value of one of `Exploring::parameters`.
+    pub(super) fn parameter(&self, key: &str) -> Option<&str> {
+        let (_, value) = self.exploring.parameters.iter().find(|(known, _)| known == key)?;
+        Some(value)
     }
 
-    /// The parameters of the estimate from which the run has its sizes.
-    pub(super) fn origin(&self) -> &[(String, String)] {
-        &self.visited.origin
+    pub(super) fn set_parameter(&mut self, key: &str, value: &str) {
+        self.exploring.parameters.retain(|(known, _)| known != key);
+        self.exploring.parameters.push((key.into(), value.into()));
+        self.changes.add(&[Changed::Results, Changed::Link]);
     }
 
     /// Leads back to the question as it opens. Any other run only loses its actions.
@@ -84,10 +108,7 @@ impl PageState {
         if self.latest_question().is_some() {
             self.chosen_parts = self.run().first_parts();
         }
-        self.question = None;
-        self.visited.question = None;
-        self.visited.of_link = None;
-        self.visited.origin.clear();
+        self.exploring = Exploring::default();
     }
 
     /// Whether the open question plays by itself.

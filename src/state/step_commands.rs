@@ -2,7 +2,7 @@
 //! steps, so it calls these commands through a table, and does not download their code. Whatever
 //! loads steps calls `install`.
 
-use super::steps::{attempt, navigation, onward, playing};
+use super::steps::{attempt, navigation, onward, playing, pressing};
 use super::{Answer, NextAction, PageState, Place};
 use link::Link;
 use std::cell::Cell;
@@ -65,7 +65,7 @@ commands! {
     pub fn play_shown_step() = playing::play_shown_step;
     pub fn restart_step(attempt: Option<Attempt>) = attempt::restart_step;
     pub fn attempt_setting(key: &str, value: &str) = attempt::attempt_setting;
-    pub(super) fn act_in_step(step: &Step, action: &str, name: &str) = attempt::act_in_step;
+    pub(super) fn act_in_step(step: &Step, action: &str, name: &str) = pressing::act_in_step;
     pub(super) fn check_own_step() = navigation::check_own_step;
 }
 

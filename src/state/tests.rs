@@ -5,8 +5,8 @@ use crate::state::editor;
 use crate::state::explore::asking;
 use crate::state::explore::comparing;
 use crate::state::explore::demonstration;
-use crate::state::steps::navigation;
-use crate::state::steps::order;
+use crate::state::steps::figure::Left;
+use crate::state::steps::{navigation, order, walkthrough};
 use explainer::PlainOpening;
 use explainer::player::HistoryDirection::{Back, Forward};
 use sim::SECOND;
@@ -15,19 +15,37 @@ use std::task::{Context, Poll, Waker};
 
 const FRAME_MS: f64 = 50.0;
 
-/// Opens a link as the page does, with a clock that stands still.
-pub(crate) fn open(fragment: &str) -> PageState {
-    let (mut link, _) = teaching::formats::links::read(fragment, crate::explainers::corrections);
-    let entry = crate::explainers::find(&link.slug).unwrap();
-    let environment = Environment {
-        host: Host::Window,
+/// Its clock stands still.
+fn environment(host: Host) -> Environment {
+    Environment {
+        host,
         frame: Default::default(),
         now_ms: || 0.0,
         is_hidden: || false,
         prefers_reduced_motion: || false,
-    };
+    }
+}
+
+/// Brings a figure of an article to life, as the page does.
+pub(crate) fn open_figure(place: Place, left: &Left) -> PageState {
+    let step = place.get().unwrap();
+    let entry = crate::explainers::find(step.topic).unwrap();
+    let run = (entry.begin)(&left.link(step)).finish_plain();
+    let opened = OpenedLink::of_step(entry, place, run);
+    let mut state = PageState::new(opened, environment(Host::Article));
+    left.resume(&mut state);
+    let events = walkthrough::record(&state, step);
+    walkthrough::rest_at_events(&mut state, &events);
+    state
+}
+
+/// Opens a link as the page does.
+pub(crate) fn open(fragment: &str) -> PageState {
+    let (mut link, _) = teaching::formats::links::read(fragment, crate::explainers::corrections);
+    let entry = crate::explainers::find(&link.slug).unwrap();
+    let environment = environment(Host::Window);
     let mut complaints = Vec::new();
-    let asked = take_question(entry, &mut link, &mut complaints, &environment);
+    let asked = Some(take_question(entry, &mut link, &mut complaints, &environment));
     // This `compute` never waits, so the future is ready at its first poll.
     let compute = async |opening: Box<dyn PlainOpening>| Some(opening.finish_plain());
     let mut opening = Box::pin(open_link(

@@ -74,7 +74,7 @@ impl Describing {
         let step = figure.step(run);
         let plan = figure.chart.as_ref().and_then(|name| {
             let (question, setting) = own_figure::chart_named(entry, name)?;
-            Plan::new(question, setting, Scale::of(question, setting, run, None)?, run)
+            Plan::new(question, setting, Scale::of(question, setting, run)?, run)
         });
         let description = Description {
             times: Times::of(&figure, &step, run),

@@ -82,7 +82,7 @@ fn live(fragment: &str) -> (Scene, Vec<String>) {
     }
     if let Some((question, setting)) =
         figure.chart.and_then(|name| own_figure::chart_named(state.topic.entry().unwrap(), &name))
-        && let Some(scale) = Scale::of(question, setting, state.extras().unwrap(), None)
+        && let Some(scale) = Scale::of(question, setting, state.extras().unwrap())
         && let Some(plan) = Plan::new(question, setting, scale, state.extras().unwrap())
     {
         let chart = plan.compute(state.topic.entry().unwrap());

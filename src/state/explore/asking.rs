@@ -6,10 +6,11 @@
 
 use crate::state::editor;
 use crate::state::edits::Edit;
+use crate::state::explore::own_simulation::OwnSheet;
 use crate::state::explore::{demonstration, own_simulation, planning, sizing};
 use crate::state::history::Series;
-use crate::state::question::Handlers;
-use crate::state::{Asked, Changed, Environment, PageState, Question, Side};
+use crate::state::question::{Exploring, FROM_KEY, Handlers, Relation};
+use crate::state::{Asked, Changed, Environment, PageState, Question, Side, view};
 use explainer::revision::{names_run, stamped};
 use explainer::settings::Interpretation;
 use explainer::{Entry, Parts};
@@ -18,34 +19,46 @@ use questions::{Scale, Target};
 use sim::Micros;
 use teaching::lesson::archive;
 
-/// Takes the question out of a link. A link without a run of its own gets the run of its question,
-/// or of the first question.
+/// Takes the parameters for Explore out of a link. A link without a run of its own gets the run of
+/// its question, or of the first question.
 pub fn take_question(
     entry: &Entry,
     link: &mut Link,
     complaints: &mut Vec<Complaint>,
     environment: &Environment,
-) -> Option<Asked> {
-    let value =
-        link.parts.extract_if(.., |(key, _)| key == QUESTION_KEY).last().map(|(_, value)| value);
+) -> Asked {
+    let is_taken = |part: &mut (String, String)| {
+        (link::is_of_explore(&part.0) && !view::is_switch(part)) || link::is_of_estimate(&part.0)
+    };
+    let (mut named, mut relation, mut parameters) = (None, Relation::Charted, Vec::new());
+    for (key, value) in link.parts.extract_if(.., is_taken) {
+        if key == QUESTION_KEY {
+            (named, relation) = (Some(value), Relation::Charted);
+        } else if key == FROM_KEY {
+            (named, relation) = (Some(value), Relation::Left);
+        } else if key == own_simulation::CHART_KEY || sizing::is_key(&key) {
+            parameters.push((key, value));
+        } else {
+            let part = link::shorten(&format!("{key}={value}"));
+            complaints.push(Complaint::new(part, "Explore has no such option"));
+        }
+    }
+
     // `consumers.partitions` is the question `consumers`, with its chart by `partitions`.
     let (name, key) =
-        value.as_deref().map(|value| value.split_once('.').unwrap_or((value, ""))).unzip();
-    let origin = sizing::take_origin(link);
-    let question = question_of_link(entry, name, &origin, link, complaints, environment)?;
-    let charted = question.charted_settings().find(|setting| Some(setting.key) == key);
-    Some(Asked {
-        question,
-        charted_key: charted.map_or("", |setting| setting.key),
-        origin,
-        handlers: handlers(),
-    })
+        named.as_deref().map(|value| value.split_once('.').unwrap_or((value, ""))).unzip();
+    let question = question_of_link(entry, name, &parameters, link, complaints, environment);
+    let mut charted = question.into_iter().flat_map(Question::charted_settings);
+    let charted_key = charted.find(|it| Some(it.key) == key).map_or("", |setting| setting.key);
+    // The question opens as soon as `follow_input` has found that it applies.
+    let exploring = Exploring { question, relation, charted_key, parameters };
+    Asked { exploring, handlers: handlers() }
 }
 
 fn question_of_link(
     entry: &Entry,
     name: Option<&str>,
-    origin: &[(String, String)],
+    parameters: &[(String, String)],
     link: &mut Link,
     complaints: &mut Vec<Complaint>,
     environment: &Environment,
@@ -74,7 +87,7 @@ fn question_of_link(
         at: question.run.at.or(Some(0)),
         play: link.play || (question.run.play && environment.allows_motion()),
         back: link.back.take(),
-        ..sizing::run_of(entry, question, origin, complaints)
+        ..sizing::run_of(entry, question, parameters, complaints)
     };
     *link = stamped(question.opened(run, entry.schema), entry.meta.corrections.len());
     if let Some(layers) = &question.parts {
@@ -85,11 +98,11 @@ fn question_of_link(
 
 /// The key of the setting that the user wants the chart to vary. Empty for the first one.
 pub fn charted_key(state: &PageState) -> &'static str {
-    state.charted_key
+    state.exploring.charted_key
 }
 
 pub fn chart_by(state: &mut PageState, key: &'static str) {
-    if std::mem::replace(&mut state.charted_key, key) != key {
+    if std::mem::replace(&mut state.exploring.charted_key, key) != key {
         state.changes.add(&[Changed::Results, Changed::Link]);
     }
 }
@@ -97,36 +110,42 @@ pub fn chart_by(state: &mut PageState, key: &'static str) {
 /// Opens a question. Both Undo and the browser's Back button lead to the run before.
 pub fn ask(state: &mut PageState, question: &'static Question) {
     state.leave_address();
-    own_simulation::put_aside(state);
     state.question_handlers = Some(handlers());
     let is_other_change = |before: &&Question| {
         *before != question && before.is_about_change() && question.is_about_change()
     };
-    let run = match state.question().filter(is_other_change).zip(state.extras()) {
-        Some((before, run)) => question.with_sizes_of(before, run),
-        None => question.run_with(state.visited.sheet.as_ref()),
-    };
-    open_at_rest(state, question, &run);
+    match state.question().filter(is_other_change).zip(state.extras()) {
+        Some((before, run)) => {
+            let run = question.with_sizes_of(before, run);
+            open_at_rest(state, question, &run, Vec::new());
+        }
+        None => {
+            let OwnSheet { sheet, picks } = own_simulation::sheet_for(state, question);
+            open_at_rest(state, question, &question.run_with(sheet.as_ref()), picks);
+        }
+    }
 }
 
 fn handlers() -> Handlers {
     Handlers {
         after_input: own_simulation::follow_input,
-        start_over: |state, question| open_at_rest(state, question, &question.run),
+        start_over: |state, question| open_at_rest(state, question, &question.run, Vec::new()),
     }
 }
 
-fn open_at_rest(state: &mut PageState, question: &'static Question, run: &Link) {
+/// `parameters` are those of `Exploring`.
+pub(super) fn open_at_rest(
+    state: &mut PageState,
+    question: &'static Question,
+    run: &Link,
+    parameters: Vec<(String, String)>,
+) {
     state.pause();
-    state.edit(Edit::Run, None, |state| {
+    state.edit(Edit::Visit, None, |state| {
         state.end_comparison();
-        state.forget_question();
-        state.question = Some(question);
-        state.charted_key = "";
+        state.exploring = Exploring { question: Some(question), parameters, ..Default::default() };
         state.messages = Default::default();
         state.is_diagram_offered = false;
-        state.chosen_settings.clear();
-        state.calculator.has_typed = false;
         state.chosen_parts = question.parts_in(state.run());
         state.open_run(&question.opened(run.clone(), state.run().schema()));
     });
@@ -173,7 +192,6 @@ fn choose_asked_setting(
     if question.replay_seconds.is_some() && state.question().is_some() {
         state.pause();
         return state.edit(Edit::Settings, series, |state| {
-            state.note_chosen(index);
             state.runs.begin_setting(index, value);
             let Some(run) = state.extras() else { return };
             state.open_run(&question.opened(question.at_rest_with_settings_of(run), run.schema()));
@@ -187,7 +205,6 @@ fn choose_asked_setting(
         let at_rest = question.at_rest_with_settings_of(run);
         return state.edit(Edit::Settings, series, |state| {
             state.open_run(&at_rest);
-            state.note_chosen(index);
             state.set_setting(Side::First, index, value);
         });
     }

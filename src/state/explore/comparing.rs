@@ -66,25 +66,40 @@ pub fn compare_with_before(state: &mut PageState) {
         state.seek(now);
         let overrides = changed.iter().map(|setting| link_part(setting.spec, setting.current));
         state.compare(overrides.collect());
-        state.comparison.on_both = changed;
     });
+}
+
+/// The index and the former value of each setting that still is as the start of the comparison has
+/// made it.
+fn changed_by_comparing(state: &PageState) -> Vec<(usize, i64)> {
+    let snapshots = state.snapshots_so_far();
+    let start = snapshots.array_windows().rfind(|[before, _]| before.overrides.is_none());
+    let Some([before, after]) = start else { return Vec::new() };
+    let former_values = before.settings.iter().copied().enumerate();
+    let is_changed = |(index, former): &(usize, i64)| {
+        let present = state.run().setting_value(*index);
+        present != *former && after.settings.get(*index) == Some(&present)
+    };
+    former_values.filter(is_changed).collect()
+}
+
+/// Whether the user has put their numbers into a question, or has a run that the suggestion would
+/// spoil.
+fn has_own_case(state: &PageState) -> bool {
+    let has_own_numbers =
+        state.latest_question().is_some() && !demonstration::own_settings(state).is_empty();
+    has_own_numbers
+        || (!demonstration::is_first_view(state) && is_suggestion_unsuitable(state.run()))
 }
 
 fn switch_comparison(state: &mut PageState) {
     if state.runs.wants_second() {
+        let changed_in_both = changed_by_comparing(state);
         state.end_comparison();
-        for setting in std::mem::take(&mut state.comparison.on_both) {
-            if state.run().setting_value(setting.index) == setting.value {
-                state.set_setting(Side::First, setting.index, setting.current);
-            }
+        for (index, before) in changed_in_both {
+            state.set_setting(Side::First, index, before);
         }
-        return;
-    }
-
-    let user_chose_settings = !state.chosen_settings.is_empty();
-    if user_chose_settings
-        || (!demonstration::is_first_view(state) && is_suggestion_unsuitable(state.run()))
-    {
+    } else if has_own_case(state) {
         // The user's own question is compared with itself, until they say what is to differ.
         state.compare(unchanged(state.run()));
         state.set_side(Side::Second);
@@ -103,7 +118,6 @@ fn compare_as_suggested(state: &mut PageState) {
     for setting in &on_both {
         state.set_setting(Side::First, setting.index, setting.value);
     }
-    state.comparison.on_both = on_both;
     state.compare(suggestion(state.run()));
     if state.runs.overrides.is_empty() {
         state.set_side(Side::Second);

@@ -6,8 +6,10 @@
 //! back to the real system's defaults.
 
 use crate::state::edits::Edit;
+use crate::state::explore::sizing::choice;
 use crate::state::history::Series;
-use crate::state::{PageState, Side};
+use crate::state::{PageState, Place, Side};
+use explainer::pasted::Pasted;
 use explainer::player::Change;
 use explainer::{Player, SettingSpec};
 
@@ -19,13 +21,6 @@ pub struct Leftover {
     pub spec: &'static SettingSpec,
     pub value: i64,
     pub default: i64,
-}
-
-impl Leftover {
-    /// Whether one of these link parameters gives the setting this value.
-    fn is_among(&self, parts: &[(String, String)]) -> bool {
-        parts.contains(&(self.spec.key.into(), self.spec.write(self.value)))
-    }
 }
 
 /// How many of a topic's first settings may describe the reader's case.
@@ -46,30 +41,14 @@ fn settings_describing_case(settings: &dyn Player) -> Vec<usize> {
         .collect()
 }
 
-fn leftovers_of(settings: &dyn Player, chosen: &[usize]) -> Vec<Leftover> {
-    let defaults = settings.real_defaults();
-    let describing_case = settings_describing_case(settings);
-
-    let mut leftovers = Vec::new();
-    for (index, spec) in settings.schema().iter().enumerate() {
-        let value = settings.setting_value(index);
-        let Some(default) = defaults.of(spec) else { continue };
-        let is_chosen = chosen.contains(&index) || describing_case.contains(&index);
-        // Changing a setting that the reader's data overrides would discard that data.
-        if value != default && !is_chosen && !settings.is_setting_overridden(index) {
-            leftovers.push(Leftover { index, spec, value, default });
-        }
-    }
-    leftovers
-}
-
 /// Changes a setting in the form. The run keeps its actions, except for a new example.
 pub fn choose_setting(state: &mut PageState, index: usize, number: i64) {
-    let side = state.comparison.side;
+    let side = state.edited_side;
     follow_outcome(state, Some(Series::Dragging(index)), &|state| {
-        if side == Side::First {
-            state.note_chosen(index);
-            if chooses_example(state, index) {
+        if side == Side::First && chooses_example(state, index) {
+            // A calculator's actions and picks are about its old sheet.
+            state.exploring.parameters.retain(|(key, _)| !choice::is_pick(key));
+            if !state.run().link().actions.is_empty() {
                 let _ = state.runs.first_mut().begin(Change::Reset);
             }
         }
@@ -77,11 +56,9 @@ pub fn choose_setting(state: &mut PageState, index: usize, number: i64) {
     });
 }
 
-/// A calculator's actions have edited its old example, so they go with it.
 fn chooses_example(state: &PageState, index: usize) -> bool {
     state.extras().and_then(questions::example_setting) == Some(index)
         && state.guided_step().is_none()
-        && !state.run().link().actions.is_empty()
 }
 
 /// Makes a change that may lengthen the run. A user who has reached its outcome, or is playing
@@ -124,24 +101,25 @@ fn settings_with_values(state: &PageState) -> impl Iterator<Item = (&'static Set
         .map(|(index, spec)| (spec, state.run().setting_value(index)))
 }
 
-/// The settings of the first view and of all steps, as links spell them.
+/// The settings of the demonstration from which the link says that the run has come, as links spell
+/// them: a step, or else the first view.
 fn demonstrated_values(state: &PageState) -> Vec<(String, String)> {
-    let steps = state.lessons().iter().flat_map(|lesson| lesson.steps).map(|step| step.link());
-    steps.chain([first_link(state)]).flat_map(|link| link.parts).collect()
+    let step = state.lesson.waiting.and_then(Place::get);
+    let of_step = step.filter(|_| state.latest_question().is_none()).map(|step| step.link());
+    of_step.unwrap_or_else(|| first_link(state)).parts
 }
 
-/// Takes a main setting of the page's link for somebody's choice, if no demonstration has that
-/// value. So a reload does not turn the user's numbers into leftovers.
-pub fn note_choices_of_link(state: &mut PageState) {
+/// The indices of the settings that the user has chosen: those that their paste states, and those
+/// with a value that is neither the default nor the demonstration's. A paste leaves them alone.
+pub(in crate::state) fn own_settings(state: &PageState) -> Vec<usize> {
     let demonstrated = demonstrated_values(state);
-    for leftover in all_leftovers(state) {
-        if state.extras().is_some_and(|run| !run.is_setting_folded(leftover.index))
-            && !leftover.is_among(&demonstrated)
-            && leftover.value != leftover.spec.default
-        {
-            state.note_chosen(leftover.index);
-        }
-    }
+    let pasted = state.extras().and_then(Pasted::of).unwrap_or_default();
+    let is_own = |(_, (spec, value)): &(usize, (&SettingSpec, i64))| {
+        let is_demonstrated =
+            demonstrated.iter().any(|(key, text)| key == spec.key && spec.read(text) == Ok(*value));
+        pasted.states_key(spec.key) || (*value != spec.default && !is_demonstrated)
+    };
+    settings_with_values(state).enumerate().filter(is_own).map(|(index, _)| index).collect()
 }
 
 /// See `SettingRules::has_use_for`.
@@ -149,55 +127,38 @@ pub fn has_use_for(state: &PageState, name: &str) -> bool {
     state.extras().is_some_and(|run| run.has_use_for(name))
 }
 
-/// Whether the run has the actions of the first view, and no others.
-fn has_script(state: &PageState) -> bool {
-    !state.environment.is_embedded() && state.run().link().actions == first_link(state).actions
-}
-
-/// Whether the run is still the first view, with nothing that the user has changed or done.
-pub fn is_first_view(state: &PageState) -> bool {
+/// Whether all settings are as in the first view.
+pub fn has_first_settings(state: &PageState) -> bool {
     let first = first_settings(state);
     let has_first_value = |(spec, value): (&SettingSpec, i64)| {
         let overridden = first.iter().find(|(first_spec, _)| *first_spec == spec);
         value == overridden.map_or(spec.default, |(_, first_value)| *first_value)
     };
-    let is_untouched =
-        !state.run().has_own_data() && settings_with_values(state).all(has_first_value);
-    is_untouched && has_script(state) && !state.runs.are_compared()
+    let is_untouched = !state.run().has_own_data() && !state.runs.are_compared();
+    is_untouched
+        && !state.environment.is_embedded()
+        && settings_with_values(state).all(has_first_value)
 }
 
-/// The indices of the settings that a paste leaves alone unless it states them: all that the
-/// user has chosen, on this page or in its link.
-pub(in crate::state) fn own_settings(state: &PageState) -> Vec<usize> {
-    // The values that come from a demonstration, not from the user.
-    let mut inherited = inherited_first_settings(state);
-    let demonstrated = demonstrated_values(state);
-    for leftover in all_leftovers(state) {
-        if leftover.is_among(&demonstrated) {
-            inherited.push((leftover.spec, leftover.value));
-        }
-    }
-
-    let mut own = Vec::new();
-    for (index, (spec, value)) in settings_with_values(state).enumerate() {
-        let is_changed_by_user = value != spec.default && !inherited.contains(&(spec, value));
-        if state.chosen_settings.contains(&index) || is_changed_by_user {
-            own.push(index);
-        }
-    }
-    own
-}
-
-/// The settings of the first view, if the run has at least half of them. Another link may share
-/// a few by chance.
-fn inherited_first_settings(state: &PageState) -> Vec<(&'static SettingSpec, i64)> {
-    let first = first_settings(state);
-    let shared = settings_with_values(state).filter(|setting| first.contains(setting)).count();
-    if 2 * shared >= first.len() || has_script(state) { first } else { Vec::new() }
+/// Whether the run is still the first view, with nothing that the user has changed or done.
+pub fn is_first_view(state: &PageState) -> bool {
+    has_first_settings(state) && state.run().link().actions == first_link(state).actions
 }
 
 fn all_leftovers(state: &PageState) -> Vec<Leftover> {
-    state.extras().map_or(Vec::new(), |run| leftovers_of(run, &state.chosen_settings))
+    let Some(run) = state.extras() else { return Vec::new() };
+    let defaults = run.real_defaults();
+    let chosen = [own_settings(state), settings_describing_case(run)].concat();
+
+    let mut leftovers = Vec::new();
+    for (index, (spec, value)) in settings_with_values(state).enumerate() {
+        let Some(default) = defaults.of(spec) else { continue };
+        // Changing a setting that the reader's data overrides would discard that data.
+        if value != default && !chosen.contains(&index) && !run.is_setting_overridden(index) {
+            leftovers.push(Leftover { index, spec, value, default });
+        }
+    }
+    leftovers
 }
 
 /// The leftovers that have an effect; none in the first view.

@@ -11,22 +11,12 @@ use link::Link;
 pub fn use_imported_data(state: &mut PageState, mut imported: Imported) {
     navigation::leave_lesson(state);
     match imported.run.take() {
-        Some(run) => open_imported_run(state, *run, &imported),
+        Some(run) => open_imported_run(state, *run),
         None => state.edit(Edit::Run, None, |state| import(state, imported)),
     }
 }
 
-/// What the user's data says about their system is their choice.
-fn note_stated_settings(state: &mut PageState, imported: &Imported) {
-    for (key, _) in &imported.set {
-        if let Some(index) = state.setting_index(key) {
-            state.note_chosen(index);
-        }
-    }
-}
-
 fn import(state: &mut PageState, imported: Imported) {
-    note_stated_settings(state, &imported);
     let kept = demonstration::own_settings(state);
     state.forget_question();
     let complaints = state.change_at_rest(|run| {
@@ -41,7 +31,7 @@ fn import(state: &mut PageState, imported: Imported) {
 
 /// Opens a whole run that a paste describes. If the paste was a diff, its changes are in
 /// `run.versus`. They become an edit of their own, and the runs before and after are compared.
-fn open_imported_run(state: &mut PageState, mut run: Link, imported: &Imported) {
+fn open_imported_run(state: &mut PageState, mut run: Link) {
     let changes = run.versus.take().unwrap_or_default();
     run.slug = state.topic.meta().slug.into();
     state.pause();
@@ -49,8 +39,6 @@ fn open_imported_run(state: &mut PageState, mut run: Link, imported: &Imported) 
         state.end_comparison();
         state.forget_question();
         state.messages.earlier_model = None;
-        state.chosen_settings.clear();
-        note_stated_settings(state, imported);
         state.open_run(&run);
     });
     state.when_ready(move |state| compare_with_changes(state, &changes));

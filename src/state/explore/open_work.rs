@@ -1,19 +1,27 @@
 //! Keeps a page's sheet, design, interview or plan in the store of the user's work, as a link. It looks
 //! only at the page's state, so it does not matter which control has changed that.
 //!
-//! An item ends where the user turns to an example, a challenge or a blank page. No edit ends it:
-//! what a paste replaces is an earlier version of the same item.
+//! An item ends where the user turns to an example, a challenge, another change or a blank page. No
+//! edit ends it: what a paste replaces is an earlier version of the same item. Going from question
+//! to question saves nothing.
 
+use crate::state::edits::Edit;
 use crate::state::explore::planning;
+use crate::state::explore::sizing::choice::is_pick;
 use crate::state::{PageState, Question};
 use crate::work::{Id, Item, Kind, Store, linked_body};
 use explainer::form::{Control, Form};
 use explainer::words::capitalised;
 use explainer::{Parts, revision};
-use link::{Link, QUESTION_KEY};
+use link::Link;
+use teaching::formats::links::with_numbers_of_today;
 
 /// The link parameters that name what a design or an interview has started from.
 const START_KEYS: [&str; 3] = ["challenge", "example", "problem"];
+
+/// What the title of a design ends with, if it passes its challenge or has done so before an edit.
+const PASSED: &str = ": passed";
+const PASSED_EARLIER: &str = ": passed earlier";
 
 /// Follows one page, and knows which item that page shows.
 pub struct OpenWork {
@@ -27,7 +35,8 @@ pub struct OpenWork {
 /// The part of a link that the user has made, without the moment and the view.
 fn input_of(link: &Link) -> Link {
     let is_input = |(key, _): &&(String, String)| {
-        ![revision::KEY, QUESTION_KEY, Parts::LINK_KEY].contains(&key.as_str())
+        let is_view = link::is_of_explore(key) && !is_pick(key);
+        !is_view && ![revision::KEY, Parts::LINK_KEY].contains(&key.as_str())
     };
     Link {
         slug: link.slug.clone(),
@@ -79,11 +88,29 @@ fn has_own_plan(state: &PageState) -> bool {
     })
 }
 
-/// The link of an empty sheet or design. `text_key` is the link parameter of the topic's text.
+/// The link parameter of an empty sheet or design. `text_key` is that of the topic's text.
+fn blank_text(slug: &str, text_key: &str) -> (String, String) {
+    (text_key.into(), if slug == "design" { design::workbench::NOTHING } else { "" }.into())
+}
+
+/// The link of an empty sheet or design.
 pub fn blank(slug: &str, text_key: &str) -> Link {
-    let text = if slug == "design" { design::workbench::NOTHING } else { "" };
-    let parts = vec![(text_key.into(), text.into())];
-    Link { slug: slug.into(), parts, ..Link::default() }
+    let parts = vec![blank_text(slug, text_key)];
+    with_numbers_of_today(Link { slug: slug.into(), parts, ..Link::default() })
+}
+
+/// Like `blank`, with the prices or the known numbers that the page has.
+pub fn blank_beside(state: &PageState) -> Link {
+    let run = state.run();
+    let mut link = blank(state.topic.meta().slug, run.text_link_key());
+    let questions = state.topic.entry().map_or(&[][..], questions::of);
+    for (index, spec) in run.schema().iter().enumerate() {
+        if questions.iter().any(|question| question.sheet_settings.contains(&spec.key)) {
+            link.parts.retain(|(key, _)| key != spec.key);
+            link.parts.push((spec.key.into(), spec.write(run.setting_value(index))));
+        }
+    }
+    link
 }
 
 /// Whether the page shows a design that passes its challenge.
@@ -100,7 +127,7 @@ impl OpenWork {
     pub fn new(state: &PageState, store: &Store) -> Option<OpenWork> {
         let kind = kind_of_work(state)?;
         let mut work = OpenWork { kind, item: None, input: input_of(&complete_link(state)) };
-        work.item = work.stored_with_same_input(store);
+        work.find_item(state, store);
         Some(work)
     }
 
@@ -108,21 +135,28 @@ impl OpenWork {
         self.item.as_ref().map(|item| item.id)
     }
 
-    /// An item and its copy have the same input, so the one that this tab has opened comes first.
-    fn stored_with_same_input(&self, store: &Store) -> Option<Item> {
+    /// Finds the stored item that the page shows. An item and its copy have the same input, so the
+    /// one that this tab has had open comes first. A sheet is the same under any question.
+    fn find_item(&mut self, state: &PageState, store: &Store) {
+        let has_same_input = |item: &Item| input_of(&link_of(item)) == self.input;
+        let has_same_sheet = |item: &Item| {
+            let run = state.run();
+            let stored = || run.begin_plain_beside(&link_of(item)).finish_plain().0;
+            self.kind == Kind::Sheet && stored().annotated_text().text == run.annotated_text().text
+        };
         let opened = store.open_in(&self.input.slug).and_then(|id| store.get(id));
-        let mut items = opened.into_iter().chain(store.all_of(self.kind));
-        items.find(|item| input_of(&link_of(item)) == self.input)
+        self.item = (opened.filter(|item| has_same_input(item) || has_same_sheet(item)))
+            .or_else(|| store.all_of(self.kind).into_iter().find(has_same_input));
+        if let Some(id) = self.id() {
+            store.set_open_in(&self.input.slug, Some(id));
+        }
     }
 
-    /// The user's latest work in this topic, unless the page shows work of theirs. A design for the
-    /// page's challenge is preferred.
+    /// The user's latest work in this topic, apart from what the page shows. A design for the page's
+    /// challenge is preferred.
     pub fn latest(&self, store: &Store) -> Option<Item> {
-        if self.item.is_some() {
-            return None;
-        }
         let mut items = store.all_of(self.kind);
-        items.retain(|item| link_of(item).slug == self.input.slug);
+        items.retain(|item| Some(item.id) != self.id() && link_of(item).slug == self.input.slug);
         let start = start_of(&self.input);
         let with_same_start =
             items.iter().find(|item| start.is_some() && start_of(&link_of(item)) == start);
@@ -131,9 +165,15 @@ impl OpenWork {
 
     /// Saves the page's run, if the user has changed it.
     pub fn save(&mut self, state: &PageState, store: &mut Store) {
+        if state.runs.is_replacing_first() {
+            return;
+        }
         let input_before = std::mem::replace(&mut self.input, input_of(&complete_link(state)));
         if self.input == input_before {
             return;
+        }
+        if state.latest_edit() == Some(Edit::Visit) {
+            return self.find_item(state, store);
         }
         if !self.is_users_own(state) {
             self.item = None;
@@ -143,8 +183,13 @@ impl OpenWork {
         let has_other_start = start_of(&self.input) != start_of(&input_before)
             || variant_of(&self.input) != variant_of(&input_before);
         if self.item.is_none() || has_other_start {
-            // Undo may have led back to a stored item.
-            self.item = self.stored_with_same_input(store);
+            // Undo may have led back to a stored item. The same text on a blank page is a copy.
+            let nothing = blank_text(&self.input.slug, state.run().text_link_key());
+            if input_before.parts.contains(&nothing) {
+                self.item = None;
+            } else {
+                self.find_item(state, store);
+            }
             if self.item.is_some() || self.is_blank(state) {
                 return;
             }
@@ -156,13 +201,13 @@ impl OpenWork {
     /// after the edit.
     pub fn note_passed(&mut self, state: &PageState, store: &mut Store) {
         if let Some(fragment) = self.item.as_ref().and_then(Item::fragment) {
-            self.write(&linked_body(&format!("{}: passed", self.title(state)), fragment), store);
+            self.write(&linked_body(&(self.title(state) + PASSED), fragment), store);
         }
     }
 
     fn is_blank(&self, state: &PageState) -> bool {
         match self.kind {
-            Kind::Interview => start_of(&self.input).is_none(),
+            Kind::Interview if start_of(&self.input).is_some() => false,
             Kind::Plan => false,
             _ => state.run().annotated_text().text.trim().is_empty(),
         }
@@ -219,10 +264,13 @@ impl OpenWork {
             _ => None,
         };
         let link = Link { at, follow: None, back: None, ..complete_link(state) };
-        linked_body(&self.title(state), &link::write(&link))
+        let title_before = self.item.as_ref().and_then(|item| item.body.lines().next());
+        let has_passed =
+            self.kind == Kind::Design && title_before.is_some_and(|it| it.contains(PASSED));
+        let title = self.title(state) + if has_passed { PASSED_EARLIER } else { "" };
+        linked_body(&title, &link::write(&link))
     }
 
-    /// Empty for a design that answers no challenge.
     fn title(&self, state: &PageState) -> String {
         match self.kind {
             Kind::Sheet => state.run().annotated_text().text,
@@ -234,7 +282,11 @@ impl OpenWork {
             }
             Kind::Design => match form_of(state).unwrap_or_default().controls.first() {
                 Some(Control::Title(challenge)) => challenge.clone(),
-                _ => String::new(),
+                _ => {
+                    let parts =
+                        design::model::read(&state.run().annotated_text().text).design.parts;
+                    parts.into_iter().map(|part| part.name).collect::<Vec<_>>().join(", ")
+                }
             },
             _ => capitalised(&start_of(&self.input).unwrap_or_default().replace('-', " ")),
         }
@@ -254,6 +306,9 @@ impl OpenWork {
         let link = link_of(item);
         state.pause();
         state.end_comparison();
+        let parameters = &mut state.exploring.parameters;
+        parameters.retain(|(key, _)| !is_pick(key));
+        parameters.extend(link.parts.iter().filter(|(key, _)| is_pick(key)).cloned());
         state.open_run(&Link { at: link.at, versus: None, ..input_of(&link) });
         state.finish_work();
         if let Some(overrides) = link.versus {

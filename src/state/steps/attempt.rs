@@ -1,29 +1,14 @@
-//! What the user does to the run of a lesson's step: moving its controls, dragging in its picture,
-//! and solving its task.
+//! What the user does to the run of a lesson's step: moving its controls and solving its task.
+//! `pressing` has its actions.
 //!
 //! The step itself never changes. The user's changes go into an `Attempt`, which is a link and the
 //! time until which it plays.
 
 use crate::state::PageState;
 use crate::state::steps::run_on;
-use explainer::overlay::{NOTE_KEY, NoteChoice};
-use explainer::player::{Change, Stop};
-use sim::Micros;
+use explainer::overlay::NOTE_KEY;
 use teaching::Step;
-use teaching::fact::evidence;
 use teaching::lesson::{Attempt, SheetNumber, Variation};
-
-/// For how many seconds a slide plays at most after a “what if”: an action that the presenter
-/// improvises, and that may need longer than the step allows for its own controls.
-const WHAT_IF_SECONDS: u64 = 15;
-
-/// How a step was before the user pressed one of its buttons.
-pub(in crate::state) struct Press {
-    actions: Vec<(Micros, String)>,
-    until: Micros,
-    shown_at: Micros,
-    shown_stop: Option<Stop>,
-}
 
 /// The guided step, unless its question is still open: that is about the step's own run.
 fn changeable_step(state: &PageState) -> Option<&'static Step> {
@@ -32,7 +17,7 @@ fn changeable_step(state: &PageState) -> Option<&'static Step> {
 }
 
 /// The user's changes so far, to which another can be added.
-fn attempt_so_far(state: &mut PageState) -> Option<Attempt> {
+pub(super) fn attempt_so_far(state: &mut PageState) -> Option<Attempt> {
     let step = changeable_step(state)?;
     leave_guess(state, step);
     let mut attempt = state.lesson.attempt.clone().unwrap_or_else(|| step.attempt());
@@ -143,128 +128,10 @@ pub fn go_to_ending(state: &mut PageState) {
 }
 
 /// Plays the step to its end, as soon as its changed run is computed.
-fn play_attempt(state: &mut PageState) {
+pub(super) fn play_attempt(state: &mut PageState) {
     state.when_ready(|state| {
         run_on::find_ending(state);
         state.play_step(state.lesson.step_end());
-    });
-}
-
-pub(in crate::state) fn act_in_step(state: &mut PageState, step: &Step, action: &str, name: &str) {
-    if let Err(why) = attempt_action(state, step, action) {
-        state.messages.refuse(name, &why);
-    }
-}
-
-fn attempt_action(state: &mut PageState, step: &Step, action: &str) -> Result<(), String> {
-    let mut attempt = attempt_so_far(state).ok_or("answer the question first, or skip it")?;
-    let now = state.runs.now();
-    let press = Press {
-        actions: attempt.link.actions.clone(),
-        until: attempt.until,
-        shown_at: now,
-        shown_stop: state.run().stop(),
-    };
-    // A reader's action comes after the script that the text is about. Beside an algorithm's rules
-    // and in an own figure it replaces the rest of the script, and on a slide it joins it.
-    let replaces_script = step.is_stepped() || state.lesson.own_figure.is_some();
-    let mut later = Vec::new();
-    if (replaces_script || state.lesson.is_presented) && now < attempt.earliest_action() {
-        let done = attempt.link.actions.iter().take_while(|(at, _)| *at <= now).count();
-        later = attempt.link.actions.split_off(done);
-        if replaces_script {
-            later.clear();
-            attempt.until = now;
-        }
-    }
-    // An algorithm rests only at events. Acting at the time of its last event would leave no time
-    // in between.
-    let is_at_last_event = state.lesson.last_event_at.is_some_and(|at| at <= now);
-    let earliest = if is_at_last_event { attempt.until } else { attempt.earliest_action() };
-    let outcome = state.change_at_rest(|run| {
-        run.seek(run.now().max(earliest));
-        run.seek(run.ready_at(action));
-        let before = run.extras().and_then(|run| evidence(run, step, &[]));
-        run.begin(Change::Act(action)).map(|()| before)
-    });
-    // On a slide, a refused action must not play the answer.
-    if outcome.is_err() && !state.lesson.is_presented {
-        play_attempt(state);
-    }
-    let before = outcome?;
-    state.lesson.presses.push(press);
-
-    // Until the run is computed, only the time for which the action plays is unknown.
-    let mut so_far = attempt.clone();
-    so_far.link.actions.push((state.runs.now(), action.into()));
-    state.lesson.set_attempt(Some(so_far));
-    let (action, after_action) = (action.to_string(), step.after_action);
-    state.when_ready(move |state| {
-        attempt.acted(state.run(), &action, play_time(state, after_action));
-        continue_attempt(state, attempt, later);
-        state.lesson.evidence_before_action = before;
-    });
-    Ok(())
-}
-
-pub fn can_undo_press(state: &PageState) -> bool {
-    !state.lesson.presses.is_empty()
-}
-
-/// Takes back the user's latest action, brings back the part of the script that it has replaced,
-/// and shows the event at which they have acted.
-pub fn undo_press(state: &mut PageState) {
-    let Some(mut attempt) = attempt_so_far(state) else { return };
-    let Some(press) = state.lesson.presses.pop() else { return };
-    attempt.link.actions = press.actions;
-    attempt.until = press.until;
-
-    state.pause();
-    state.open_run(&attempt.link_at(press.shown_at));
-    state.finish_work();
-    if let Some((run, stop)) = state.runs.first_mut().extras_mut().zip(press.shown_stop) {
-        run.seek_stop(stop);
-    }
-    let is_changed = state.guided_step().is_some_and(|step| step.attempt() != attempt);
-    state.lesson.set_attempt(is_changed.then_some(attempt));
-    state.moment_changed();
-}
-
-/// For how long the action that was just done plays. A “what if” on a slide may need longer than
-/// the step's own `after_action`.
-fn play_time(state: &PageState, after_action: Option<Micros>) -> Option<Micros> {
-    if !state.lesson.is_presented {
-        return after_action;
-    }
-    let until_settled = state.run().settled_at() - state.runs.now();
-    after_action.max(Some(until_settled.min(WHAT_IF_SECONDS * state.pace())))
-}
-
-/// Plays on from the user's action, with the step's own actions that were `postponed` for it.
-fn continue_attempt(state: &mut PageState, mut attempt: Attempt, postponed: Vec<(Micros, String)>) {
-    let acted_at = state.runs.now();
-    // The open run lacks the postponed actions, and still has the author's note.
-    let must_reopen =
-        !postponed.is_empty() || matches!(state.run().overlay().note, NoteChoice::Own(_));
-    for (at, action) in postponed {
-        attempt.link.actions.push((at.max(acted_at), action));
-    }
-    let link = attempt.link_at(acted_at);
-    state.lesson.set_attempt(Some(attempt));
-    if !must_reopen {
-        return play_attempt(state);
-    }
-
-    state.open_run(&link);
-    state.when_ready(|state| {
-        // The user's action may have made a later one impossible, as by crashing the same server
-        // first. That one is dropped, which is no mistake of theirs.
-        state.messages.clear();
-        let possible = state.run().link().actions;
-        if let Some(attempt) = &mut state.lesson.attempt {
-            attempt.link.actions = possible;
-        }
-        play_attempt(state);
     });
 }
 
@@ -276,7 +143,6 @@ pub(in crate::state) fn restart_step(state: &mut PageState, attempt: Option<Atte
     state.pause();
     let link = attempt.as_ref().map_or_else(|| step.link(), |attempt| attempt.link.clone());
     let waits_for_reader = attempt.is_none() && step.is_stepped();
-    state.lesson.presses.clear();
     state.lesson.set_attempt(attempt);
     state.open_run(&link);
     if !waits_for_reader {

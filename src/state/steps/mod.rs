@@ -5,9 +5,11 @@
 pub mod attempt;
 pub mod described;
 pub mod feedback;
+pub mod figure;
 pub mod navigation;
 pub mod onward;
 pub mod order;
 pub mod playing;
+pub mod pressing;
 pub mod run_on;
 pub mod walkthrough;

@@ -99,8 +99,7 @@ fn show_step(state: &mut PageState, place: Place, run: StepRun) {
         // A teacher's lesson has moved to another topic, so nothing of the old one applies.
         state.topic = topic;
         state.end_comparison();
-        state.question = None;
-        state.visited = Default::default();
+        state.exploring = Default::default();
         state.lesson.explored = None;
         state.history = Default::default();
         state.chosen_parts = state.run().first_parts();
@@ -110,7 +109,6 @@ fn show_step(state: &mut PageState, place: Place, run: StepRun) {
     state.lesson.move_to(Some(place));
     state.lesson.answer = run.answer;
     state.lesson.attempt = run.attempt;
-    state.lesson.presses.clear();
     state.lesson.is_altered = run.is_altered;
     state.messages = Default::default();
     state.messages.extend(run.complaints);
@@ -221,7 +219,9 @@ fn is_open_own_lesson(state: &PageState, text: &str) -> bool {
 /// Leaves the lesson, if the link describes the user's suspended run. Returns whether it did.
 fn go_to_explored(state: &mut PageState, link: &Link) -> bool {
     let link = &mut link.clone();
-    link.parts.retain(|(key, _)| key != link::QUESTION_KEY && key != explainer::Parts::LINK_KEY);
+    link.parts.retain(|(key, _)| {
+        !link::is_of_explore(key) && !link::is_of_estimate(key) && key != explainer::Parts::LINK_KEY
+    });
     let is_explored =
         state.lesson.explored.as_ref().is_some_and(|run| place::is_same_run(&run.link(), link));
     let leaves_lesson = is_explored && state.lesson.place.is_some() && link.back.is_none();

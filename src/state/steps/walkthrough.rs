@@ -18,6 +18,7 @@ pub fn record(state: &PageState, step: &Step) -> Walkthrough {
 /// Pauses just after one of the walkthrough's steps.
 pub fn show_event(state: &mut PageState, walkthrough: &Walkthrough, event: usize) {
     let Some(stop) = walkthrough.stop_after(event) else { return };
+    state.messages.forget_refusal();
     state.pause_at(stop.at);
     state.finish_work();
     if let Some(run) = state.runs.first_mut().extras_mut() {
@@ -44,7 +45,10 @@ pub fn rest_at_events(state: &mut PageState, walkthrough: &Walkthrough) {
     if state.runs.is_busy() {
         return;
     }
-    end_at_last_event(state, walkthrough);
+    let stops = walkthrough.steps(None).into_iter().filter_map(|it| walkthrough.stop_after(it));
+    state.lesson.event_times = stops.map(|stop| stop.at).collect();
+    end_at_last_event(state);
+    state.moment_changed();
 
     let is_untouched = state.lesson.attempt.is_none() && state.run().stop().is_none();
     let waits_at_start = !state.playback.is_playing && state.runs.now() == step.start();
@@ -56,29 +60,26 @@ pub fn rest_at_events(state: &mut PageState, walkthrough: &Walkthrough) {
     }
 }
 
-fn end_at_last_event(state: &mut PageState, walkthrough: &Walkthrough) {
-    let last = walkthrough.steps(None).pop();
-    let Some(stop) = last.and_then(|last| walkthrough.stop_after(last)) else { return };
+fn end_at_last_event(state: &mut PageState) {
+    let Some(&last) = state.lesson.event_times.last() else { return };
     // An action that runs no rule, such as a crash, must still be seen. And an end of 0 would
     // mean that the step shows the whole run.
-    let has_later_action = state.run().link().actions.iter().any(|(at, _)| *at > stop.at);
-    if has_later_action || stop.at == 0 {
+    let has_later_action = state.run().link().actions.iter().any(|(at, _)| *at > last);
+    if has_later_action || last == 0 {
         return;
     }
 
-    state.lesson.last_event_at = Some(stop.at);
-    if state.runs.now() > stop.at {
-        state.pause_at(stop.at);
+    state.lesson.last_event_at = Some(last);
+    if state.runs.now() > last {
+        state.pause_at(last);
     } else if state.playback.is_playing {
-        state.playback.stop_at = Some(stop.at);
+        state.playback.stop_at = Some(last);
     }
-    state.moment_changed();
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::state::steps::attempt;
     use crate::state::tests::{open, play_for};
 
     /// Does what the page does whenever the run's input has changed.
@@ -116,25 +117,6 @@ mod tests {
             times.push(state.runs.now());
         }
         assert!(times[0] < times[1]);
-    }
-
-    #[test]
-    fn a_button_acts_at_the_event_on_the_screen_and_undo_brings_the_script_back() {
-        let mut state = open("#/quorum?lesson=algorithm.3");
-        let position = |state: &mut PageState| record(state).beside(state.run()).position();
-        let position_before = position(&mut state);
-        let script = state.run().link().actions;
-        let now = state.runs.now();
-        assert!(script.iter().any(|(at, _)| *at > now));
-
-        state.act("crash(2)");
-        let mut expected: Vec<_> = script.iter().filter(|(at, _)| *at <= now).cloned().collect();
-        expected.push((now, "crash(2)".into()));
-        assert_eq!(state.run().link().actions, expected);
-
-        attempt::undo_press(&mut state);
-        assert_eq!((state.run().link().actions, &state.lesson.attempt), (script, &None));
-        assert_eq!(position(&mut state), position_before);
     }
 
     #[test]

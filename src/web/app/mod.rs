@@ -19,7 +19,7 @@ use crate::markup::handle;
 use crate::web::dom::owned::listen;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
-use crate::web::dom::{bind, browser, focus, frame, site, unsent, written};
+use crate::web::dom::{bind, browser, double_click, focus, frame, site, unsent, written};
 use crate::web::loading::{Lazy, topics};
 use crate::web::screens::article::ArticleScreen;
 use crate::web::screens::exam::ExamScreen;
@@ -237,7 +237,7 @@ async fn load(
     let asked = match frame::kind() {
         Kind::Page | Kind::Present => {
             let take_question = modules::question_module().await.map_err(drop)?;
-            take_question(topic.entry().ok_or(())?, &mut link, &mut bad)
+            Some(take_question(topic.entry().ok_or(())?, &mut link, &mut bad))
         }
         Kind::Embed | Kind::Speaker | Kind::Handout => None,
     };
@@ -344,6 +344,7 @@ fn App() -> impl IntoView {
 
     bind::body().on(ev::click, skip_to_content);
     focus::repair_after_removals();
+    double_click::ignore_second_halves();
     dropping::accept_files();
     view! {
         <div class="app">

@@ -28,7 +28,7 @@ fn screens_module() -> Result<Build, SplitLoaderError> {
     Ok(|| view! { <TopicPage /> }.into_any())
 }
 
-type TakeQuestion = fn(&Entry, &mut Link, &mut Vec<Complaint>) -> Option<Asked>;
+type TakeQuestion = fn(&Entry, &mut Link, &mut Vec<Complaint>) -> Asked;
 
 /// Loads the function that takes a question out of a link. Embedded figures do not need it.
 #[wasm_split(screens, fallible)]

@@ -4,6 +4,7 @@
 pub mod bind;
 pub mod browser;
 pub mod caret;
+pub mod double_click;
 pub mod download;
 pub mod focus;
 pub mod frame;

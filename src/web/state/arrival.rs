@@ -102,7 +102,7 @@ pub fn arrive(page: PageContext) {
             });
             // A worksheet shows the text beside the picture. Otherwise the text is in a tab.
             if has_worksheet == Some(false) {
-                page.layout.tab.set(Tab::Text);
+                page.update(|state| state.show_tab(Tab::Text));
             }
         }
         Some(Arrival::Setting(name)) => super::finding::go_to_setting_named(page, &name),
@@ -114,7 +114,7 @@ pub fn arrive(page: PageContext) {
 }
 
 fn open_editor(page: PageContext) {
-    page.layout.tab.set(Tab::Writing);
+    page.update(|state| state.show_tab(Tab::Writing));
     page.layout.column.set(true);
     // On a phone, that also scrolls down to the form.
     browser::after_ms(0, || browser::focus("[data-tab=Slide]"));

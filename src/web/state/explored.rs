@@ -26,10 +26,10 @@ pub fn remember(state: &PageState) {
         return;
     }
     let key = storage_key(state.topic.meta().slug);
-    let mut link = state.address();
+    let mut link = state.own_address();
     // For a prepared question that the reader has not touched, only its name is kept, so that it
     // plays from the start again.
-    if demonstration::is_first_view(state) {
+    if state.question().is_some() && demonstration::is_first_view(state) {
         link.parts.retain(|(parameter, _)| parameter == link::QUESTION_KEY);
         link = Link { slug: link.slug, parts: link.parts, ..Link::default() };
     }

@@ -45,7 +45,7 @@ pub fn find_settings(state: &PageState, query: &str) -> Vec<FoundSetting> {
 /// Opens the setting's fold, and gives its control the focus. If its real name applies only with
 /// certain values of other settings (`RealName::needs`), those are set first.
 pub fn go_to_setting(page: PageContext, FoundSetting { index, spec, real }: FoundSetting) {
-    page.layout.tab.set(Tab::Settings);
+    page.update(|state| state.show_tab(Tab::Settings));
     page.layout.column.set(true);
     page.update(|state| {
         own_simulation::open_with_this_run(state);

@@ -25,6 +25,7 @@ pub mod way_back;
 pub mod work;
 mod worker_painting;
 
+pub use crate::state::Tab;
 pub use crate::state::{
     Answer, Host, Leaf, Leftover, NextAction, OpenedLink, OwnLesson, PageState, Phase, Place,
     SPEEDS, Side,
@@ -32,7 +33,7 @@ pub use crate::state::{
 pub use crate::web::paint::panes::PaneKind;
 pub use context::{provide_page, use_page};
 pub use finding::FoundSetting;
-pub use layout::{Dialog, Tab};
+pub use layout::Dialog;
 pub use opening::{environment, open_link, open_step};
 pub use page::PageContext;
 pub use pictures::{Click, PaneHandle, Pointed};

@@ -46,7 +46,7 @@ pub(super) struct Devices {
 impl PageContext {
     /// The page lives as long as the current owner.
     pub fn new(opened: OpenedLink, host: Host) -> PageContext {
-        let layout = Layout::new(&opened);
+        let layout = Layout::default();
         let state = RefCell::new(PageState::new(opened, opening::environment(host)));
         let store = Store { state, devices: RefCell::default(), status: Status::default() };
         let page = PageContext { host, layout, store: StoredValue::new_local(Rc::new(store)) };

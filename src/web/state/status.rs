@@ -2,7 +2,7 @@
 //! values that many components read are copied out of it into `Status`. Each getter subscribes to
 //! its own value only.
 
-use super::{Answer, Leaf, PageContext, PageState, Phase, Place, Side};
+use super::{Answer, Leaf, PageContext, PageState, Phase, Place, Side, Tab};
 use crate::web::dom::owned::unsubscribe_on_cleanup;
 use draw::scene::Subject;
 use explainer::Parts;
@@ -76,7 +76,9 @@ values! {
     wait_ms: Option<u32> = state.playback.wait_ms(),
     is_comparing: bool = state.runs.are_compared(),
     /// The run whose settings and text the user edits.
-    edited_side: Side = state.comparison.side,
+    edited_side: Side = state.edited_side,
+    /// The open tab of the side column.
+    tab: Tab = state.tab,
     /// The element of the picture that the user has selected.
     followed: Option<Subject> = state.run().followed(),
     /// The optional parts of the picture that are shown.

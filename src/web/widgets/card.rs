@@ -59,9 +59,8 @@ pub fn RunCard(
 fn CaptionIfNeeded() -> impl IntoView {
     let page = use_page();
     let question = page.memo(|state| state.question().map_or("", |open| open.name).to_string());
-    let is_wanted = move || {
-        frame::asks_for(Show::CAPTION) || page.is_comparing() || page.layout.tab.get() == Tab::Text
-    };
+    let is_wanted =
+        move || frame::asks_for(Show::CAPTION) || page.is_comparing() || page.tab() == Tab::Text;
     let has_note = move || untrack(|| page.pictures().has_note());
     let opens_without_note = Memo::new(move |_| {
         // Each question has its own picture, so this is checked anew for each.

@@ -6,7 +6,7 @@
 use super::{slider, transport};
 use crate::markup::handle;
 use crate::state::steps::attempt;
-use crate::state::steps::feedback;
+use crate::state::steps::{feedback, pressing};
 use crate::web::dom::bind::{Bound, target_of};
 use crate::web::dom::browser;
 use crate::web::dom::owned::effect;
@@ -36,9 +36,7 @@ pub fn bind(root: &Bound, page: PageContext, step: &'static Step) {
                 });
             }
             Ok(Input::Button { action }) => {
-                let label = prose::plain(&control.label, &[]);
-                element
-                    .on(ev::click, move |_| page.update(|state| state.act_named(action, &label)));
+                bind_button(element, page, action, prose::plain(&control.label, &[]))
             }
             Ok(Input::Stops(stops)) => bind_stops(element, page, stops),
             Ok(Input::SheetNumber { name }) => bind_sheet_number(element, page, name),
@@ -71,6 +69,15 @@ fn bind_slider(element: &Bound, page: PageContext, spec: SettingSpec, index: usi
         || (),
     );
     element.find(handle::CONTROL_VALUE).text(move || spec.show(shown.get()));
+}
+
+/// A disabled button keeps the focus. Its tooltip says why it is disabled, and so does a press.
+fn bind_button(element: &Bound, page: PageContext, action: &'static str, label: String) {
+    let why_disabled = page.memo(move |state| pressing::why_disabled(state, action));
+    element
+        .attr("aria-disabled", move || why_disabled.get().map(|_| "true".into()))
+        .attr("title", move || why_disabled.get().map(|why| format!("Not now: {why}.")))
+        .on(ev::click, move |_| page.update(|state| state.act_named(action, &label)));
 }
 
 /// A button that cycles through a setting's options. `next` gives the value and the label of the
@@ -111,7 +118,8 @@ fn bind_choice(element: &Bound, page: PageContext, spec: SettingSpec, index: usi
 
 /// A slider with named positions ("stops"). It starts at the position of the step's own run.
 fn bind_stops(element: &Bound, page: PageContext, stops: Stops<'static>) {
-    let labels = (0..=stops.last()).map(|position| stops.label(position).into()).collect();
+    let labels: Vec<String> = (0..=stops.last()).map(|it| stops.label(it).into()).collect();
+    let labels = move || labels.clone();
     let initial = stops.own;
     let stops = StoredValue::new(stops);
     let position = move || {
@@ -155,7 +163,7 @@ fn bind_sheet_number(element: &Bound, page: PageContext, name: &'static str) {
     };
     slider::bind_word_slider(
         &element.find(handle::CONTROL_INPUT),
-        values,
+        move || values.clone(),
         move || position().unwrap_or(first),
         set,
     );

@@ -13,7 +13,6 @@ pub fn Leftovers(
     next: NodeRef<html::Summary>,
 ) -> impl IntoView {
     let page = use_page();
-    page.update(demonstration::note_choices_of_link);
     let leftovers = page.input_memo(demonstration::leftovers);
     let title = Memo::new(move |_| {
         let system =

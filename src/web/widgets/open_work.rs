@@ -3,8 +3,9 @@
 
 use super::work::{date_of, open};
 use crate::state::OpenWork;
-use crate::state::explore::open_work::{blank, kind_of_work, passes_challenge};
+use crate::state::explore::open_work::{blank_beside, kind_of_work, passes_challenge};
 use crate::web::dom::owned::{effect, listen};
+use crate::web::dom::remount::Remount;
 use crate::web::loading::topics::current_fragment;
 use crate::web::state::arrival::open_anew;
 use crate::web::state::work::{change_work, flush_now, with_work, with_work_untracked};
@@ -22,8 +23,6 @@ pub fn SavedWork() -> impl IntoView {
     page.with_untracked(kind_of_work)?;
     let work =
         page.with_untracked(|state| with_work_untracked(|store| OpenWork::new(state, store)))?;
-    // The offer stays when the user begins to edit, so that nothing moves under their pointer.
-    let latest = with_work_untracked(|store| work.latest(store));
     let work = StoredValue::new_local(work);
 
     effect(move || {
@@ -54,7 +53,7 @@ pub fn SavedWork() -> impl IntoView {
     if page.with_untracked(|state| state.has_text()) {
         warn_of_long_text(page, work);
     }
-    latest.map(|item| view! { <Offer item /> })
+    Some(view! { <Offer work /> })
 }
 
 fn save(page: PageContext, work: Handle) {
@@ -74,31 +73,41 @@ pub fn NewWorkButton(#[prop(optional)] class: Option<&'static str>) -> impl Into
     let kind = page
         .with_untracked(kind_of_work)
         .filter(|kind| matches!(kind, Kind::Sheet | Kind::Design))?;
-    let fragment = page.with_untracked(|state| {
-        current_fragment(blank(state.topic.meta().slug, state.run().text_link_key()))
-    });
+    let begin = move |_| open_anew(&current_fragment(page.with_untracked(blank_beside)), None);
     Some(view! {
         <button
             type="button"
             class=class
             hidden=move || page.is_comparing()
-            on:click=move |_| open_anew(&fragment, None)
+            on:click=begin
         >
             {format!("New {}", kind.noun())}
         </button>
     })
 }
 
+/// It stays when the user begins another item, so that nothing moves under their pointer.
 #[component]
-fn Offer(item: Item) -> impl IntoView {
+fn Offer(work: Handle) -> impl IntoView {
     let page = use_page();
-    let id = item.id;
+    let offered = Memo::new(move |_| {
+        let item = with_work(|store| work.try_with_value(|work| work.latest(store)))??;
+        Some((item, if work.read_value().id().is_some() { "other" } else { "latest" }))
+    });
+    let line = move |(item, which): (Item, &str)| {
+        let id = item.id;
+        view! {
+            <p class="latest-work" hidden=move || page.place().is_some()>
+                {format!("Your {which} {}:", id.kind.noun())}
+                <button type="button" class="linkish" on:click=move |_| open(id)>{item.title()}</button>
+                <span class="hide">{date_of(&item)}</span>
+            </p>
+        }
+    };
     view! {
-        <p class="latest-work" hidden=move || page.place().is_some()>
-            {format!("Your latest {}:", id.kind.noun())}
-            <button type="button" class="linkish" on:click=move |_| open(id)>{item.title()}</button>
-            <span class="hide">{date_of(&item)}</span>
-        </p>
+        <div class="contents">
+            <Remount on=offered let:offered>{offered.map(line)}</Remount>
+        </div>
     }
 }
 

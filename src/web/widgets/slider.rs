@@ -15,6 +15,7 @@ use leptos::ev;
 use leptos::prelude::*;
 use std::cell::Cell;
 use std::rc::Rc;
+use std::sync::Arc;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 
@@ -34,7 +35,8 @@ pub fn bind_slider(
     set: impl Fn(i64) + 'static,
     on_release: impl Fn() + 'static,
 ) -> State<i64> {
-    let slider = Slider::new(spec, Box::new(value), Box::new(set), Box::new(on_release));
+    let slider =
+        Slider::new(Box::new(move || spec), Box::new(value), Box::new(set), Box::new(on_release));
     let shown = slider.shown;
     input.with_element(Box::new(move |input| {
         slider.bind(input, Box::new(move || Some(spec.show(shown.get()))))
@@ -42,20 +44,25 @@ pub fn bind_slider(
     shown
 }
 
-/// Like `bind_slider`, with a word at each position. Returns the word that it shows.
+/// Like `bind_slider`, with a word at each position. The words may change, also during a drag.
+/// Returns the word that it shows.
 pub fn bind_word_slider(
     input: impl Target,
-    words: Vec<String>,
+    words: impl Fn() -> Vec<String> + Send + Sync + 'static,
     position: impl Fn() -> usize + 'static,
     set: impl Fn(usize) + 'static,
 ) -> Memo<String> {
+    let words = Arc::new(words);
+    let counted = words.clone();
     // A nameless setting whose values are the positions.
-    let kind = Kind::linear(0, words.len().saturating_sub(1) as i64);
-    let spec = SettingSpec { key: "", label: "", kind, default: 0 };
+    let spec = Box::new(move || {
+        let kind = Kind::linear(0, counted().len().saturating_sub(1) as i64);
+        SettingSpec { key: "", label: "", kind, default: 0 }
+    });
     let value = Box::new(move || position() as i64);
     let slider = Slider::new(spec, value, Box::new(move |to| set(to as usize)), Box::new(|| ()));
     let shown = slider.shown;
-    let word = Memo::new(move |_| words.get(shown.get() as usize).cloned().unwrap_or_default());
+    let word = Memo::new(move |_| words().get(shown.get() as usize).cloned().unwrap_or_default());
     input.with_element(Box::new(move |input| slider.bind(input, Box::new(move || word.try_get()))));
     word
 }
@@ -69,7 +76,7 @@ enum Pending {
 }
 
 struct Slider {
-    spec: SettingSpec,
+    spec: Box<dyn Fn() -> SettingSpec>,
     shown: State<i64>,
     set: Box<dyn Fn(i64)>,
     on_release: Box<dyn Fn()>,
@@ -81,7 +88,7 @@ struct Slider {
 
 impl Slider {
     fn new(
-        spec: SettingSpec,
+        spec: Box<dyn Fn() -> SettingSpec>,
         value: Box<dyn Fn() -> i64>,
         set: Box<dyn Fn(i64)>,
         on_release: Box<dyn Fn()>,
@@ -108,21 +115,23 @@ impl Slider {
 
     /// `spoken` gives the value as screen readers announce it.
     fn bind(self: Rc<Self>, input: Element, spoken: Box<dyn Fn() -> Option<String>>) {
-        let Slider { spec, shown, .. } = *self;
-        let (min, max) = spec.range();
-        let low = to_slider(&spec, min);
-        let high = to_slider(&spec, max);
-        let position = move || to_slider(&spec, shown.get());
-        // The style sheet fills the track up to `--done`.
         let style = HtmlElement::style(input.unchecked_ref());
-        effect(move || {
-            let percent = 100 * (position() - low) / (high - low).max(1);
+        let input = Bound::from(input);
+        let (slider, track) = (self.clone(), input.clone());
+        // The range comes first, because the browser fits the value into it.
+        let position = move || {
+            let spec = (slider.spec)();
+            let (min, max) = spec.range();
+            let [low, high, position] =
+                [min, max, slider.shown.get()].map(|it| to_slider(&spec, it));
+            track.set_attr("min", Some(&low.to_string())).set_attr("max", Some(&high.to_string()));
+            // The style sheet fills the track up to `--done`.
+            let percent = 100 * (position - low) / (high - low).max(1);
             let _ = style.set_property("--done", &format!("{percent}%"));
-        });
-        Bound::from(input)
-            .set_attr("min", Some(&low.to_string()))
-            .set_attr("max", Some(&high.to_string()))
-            .prop("value", move || position().to_string())
+            position.to_string()
+        };
+        input
+            .prop("value", position)
             .attr("aria-valuetext", spoken)
             .on(ev::input, self.handler(Slider::drag))
             .on(ev::keydown, self.handler(Slider::step))
@@ -140,7 +149,7 @@ impl Slider {
     }
 
     fn drag(self: Rc<Self>, event: ev::Event) {
-        let wanted = from_slider(&self.spec, event_target_value(&event).parse().unwrap_or(0));
+        let wanted = from_slider(&(self.spec)(), event_target_value(&event).parse().unwrap_or(0));
         self.move_to(wanted);
     }
 
@@ -154,16 +163,17 @@ impl Slider {
         };
         event.prevent_default();
         let now = self.shown.get_untracked();
-        let step = if matches!(self.spec.kind, Kind::Number { log: true, .. }) {
+        let spec = (self.spec)();
+        let step = if matches!(spec.kind, Kind::Number { log: true, .. }) {
             rounding_step(now)
         } else {
-            self.spec.scale()
+            spec.scale()
         };
         self.move_to(now + direction * step);
     }
 
     fn move_to(self: Rc<Self>, wanted: i64) {
-        self.shown.set(self.spec.clamp(wanted));
+        self.shown.set((self.spec)().clamp(wanted));
         self.pending.set(Pending::Move);
         let delay = if self.is_slow.get() { REST_MS } else { 0 };
         self.timer.start(delay, move || self.apply());

@@ -54,10 +54,9 @@ fn ChangeButton(side: Side) -> impl IntoView {
 /// Opens the settings of a compared run, or closes them again.
 fn change_side(page: PageContext, side: Side) {
     let layout = page.layout;
-    let is_open =
-        layout.column.get() && layout.tab.get() == Tab::Settings && page.edited_side() == side;
+    let is_open = layout.column.get() && page.tab() == Tab::Settings && page.edited_side() == side;
     page.update(|state| state.set_side(side));
-    layout.tab.set(Tab::Settings);
+    page.update(|state| state.show_tab(Tab::Settings));
     layout.column.set(!is_open);
 }
 

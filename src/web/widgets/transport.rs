@@ -2,12 +2,12 @@
 //! its speed.
 
 use super::overlays::Overlays;
+use crate::state::steps::navigation;
 use crate::web::dom::bind::Bound;
 use crate::web::dom::frame;
 use crate::web::dom::owned::effect;
 use crate::web::dom::remount::Remount;
 use crate::web::state::use_page;
-use crate::web::state::way_back;
 use crate::web::state::{PageContext, PageState, Phase, SPEEDS};
 use explainer::player::HistoryDirection;
 use explainer::{Tone, Verdict};
@@ -166,7 +166,7 @@ pub fn LessonBar(moves: bool) -> impl IntoView {
                 type="button"
                 class="try"
                 title="Explore a copy of this run"
-                on:click=move |_| way_back::explore_a_copy(page)
+                on:click=move |_| page.update(navigation::explore_a_copy)
             >
                 "Open in Explore"
             </button>

@@ -95,7 +95,18 @@ pub const NO_SUCH_SUBJECT: &str = "there is no topic with this name; choose one 
 
 /// Whether a parameter is [`ESTIMATE_KEY`], or one of the estimate's sizes.
 pub fn is_of_estimate(key: &str) -> bool {
-    key.strip_prefix(ESTIMATE_KEY).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
+    is_in_family(key, ESTIMATE_KEY)
+}
+
+/// Whether a parameter is [`QUESTION_KEY`], or another one that only says how Explore shows the run,
+/// such as `explore.chart`.
+pub fn is_of_explore(key: &str) -> bool {
+    is_in_family(key, QUESTION_KEY)
+}
+
+/// Whether `key` is `family`, alone or with a dot and more after it.
+fn is_in_family(key: &str, family: &str) -> bool {
+    key.strip_prefix(family).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
 }
 
 /// Formats an input field's label and rejected text as the `part` of a [`Complaint`].

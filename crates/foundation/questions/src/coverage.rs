@@ -130,7 +130,7 @@ impl Question {
     /// Whether the controls can turn the text of `asked` into that of `given`.
     fn controls_lead_to(&'static self, mut asked: Box<dyn Player>, given: &dyn Player) -> bool {
         for setting in &self.settings {
-            let Some(scale) = Scale::of(self, setting, given, None) else { return false };
+            let Some(scale) = Scale::of(self, setting, given) else { return false };
             let Target::SheetNumber(nth) = scale.target else { continue };
             let Some(stop) = scale.position(given).map(|position| &scale.stops[position]) else {
                 return false;

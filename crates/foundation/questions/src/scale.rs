@@ -7,9 +7,6 @@ use explainer::{Kind, Player, SettingSpec};
 use link::Link;
 use teaching::lesson::{Control, SheetNumber};
 
-/// About how many of a sheet's own slider values are kept, if a question lists none.
-const SHEET_STOPS: usize = 9;
-
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Target {
     /// The setting with this index in the schema.
@@ -31,9 +28,9 @@ pub struct Stop {
 pub struct Scale {
     pub target: Target,
     pub label: String,
-    /// The run's value is one of them.
+    /// Those that the question lists, and the run's value if that is none of them.
     pub stops: Vec<Stop>,
-    /// The amounts that the question lists. A typed value may add another stop.
+    /// The amounts that the question lists.
     pub(crate) listed: Vec<f64>,
     /// The setting's highest allowed value, if another setting limits it.
     limit: Option<i64>,
@@ -41,14 +38,8 @@ pub struct Scale {
 }
 
 impl Scale {
-    /// `None` if the run lacks the setting. The previous scale, `before`, is kept if it still
-    /// has the run's value, so that a slider's stops do not change while the user drags it.
-    pub fn of(
-        question: &'static Question,
-        setting: &Setting,
-        run: &dyn Player,
-        before: Option<&Scale>,
-    ) -> Option<Scale> {
+    /// `None` if the run lacks the setting.
+    pub fn of(question: &'static Question, setting: &Setting, run: &dyn Player) -> Option<Scale> {
         let mut scale = match setting.key.strip_prefix(Control::SHEET) {
             Some(name) => Scale::of_sheet_number(question, name, setting, run)?,
             None => Scale::of_setting(question, setting, run)?,
@@ -56,11 +47,7 @@ impl Scale {
         if !setting.label.is_empty() {
             scale.label = wording::label(setting.label, run);
         }
-        let fits = |old: &&Scale| {
-            let is_same_control = old.target == scale.target && old.label == scale.label;
-            is_same_control && old.limit == scale.limit && old.position(run).is_some()
-        };
-        Some(before.filter(fits).cloned().unwrap_or(scale))
+        Some(scale)
     }
 
     fn of_setting(
@@ -117,11 +104,6 @@ impl Scale {
         };
         let mut stops: Vec<_> = setting.values.iter().cloned().filter_map(stop).collect();
         let listed = stops.iter().map(|stop| stop.amount).collect();
-        if stops.is_empty() {
-            let all = run.slider_values(nth);
-            let stride = all.len().div_ceil(SHEET_STOPS).max(1);
-            stops = all.into_iter().step_by(stride).filter_map(|it| stop((it, ""))).collect();
-        }
 
         let present = stop((present, ""))?;
         let place = stops.partition_point(|stop| stop.amount < present.amount);
@@ -144,7 +126,7 @@ impl Scale {
         let is_reached = |is_beyond: fn(&f64, &f64) -> bool| {
             !self.listed.iter().all(|listed| is_beyond(&stop.amount, listed))
         };
-        self.listed.is_empty() || (is_reached(f64::lt) && is_reached(f64::gt))
+        is_reached(f64::lt) && is_reached(f64::gt)
     }
 
     /// Replaces the author's labels by the topic's.

@@ -95,7 +95,7 @@ impl Strip {
     /// Both ends of a setting, after the story if there is one.
     fn add_ends(&mut self, at_rest: &Visit, setting: &'static Setting) {
         let Visit { question, run, .. } = at_rest;
-        let Some(scale) = Scale::of(question, setting, &**run, None) else { return };
+        let Some(scale) = Scale::of(question, setting, &**run) else { return };
         for stop in scale.stops.first().into_iter().chain(scale.stops.last()) {
             let mut visit = at_rest.with_stop(&scale, stop).played(Visit::over_at);
             let chart = if setting.is_charted() {

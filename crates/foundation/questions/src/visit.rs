@@ -92,7 +92,7 @@ impl Visit {
         Plan::new(
             self.question,
             setting,
-            Scale::of(self.question, setting, &*self.run, None)?,
+            Scale::of(self.question, setting, &*self.run)?,
             &*self.run,
         )
     }

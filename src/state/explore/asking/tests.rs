@@ -18,7 +18,7 @@ pub fn set(state: &mut PageState, key: &str, text: &str) {
 pub fn first_plan(state: &PageState) -> Plan {
     let question = state.charted_question().unwrap();
     let setting = &question.settings[0];
-    let scale = Scale::of(question, setting, state.extras().unwrap(), None).unwrap();
+    let scale = Scale::of(question, setting, state.extras().unwrap()).unwrap();
     Plan::new(question, setting, scale, state.extras().unwrap()).unwrap()
 }
 
@@ -129,7 +129,7 @@ fn a_story_that_names_a_control_follows_it() {
     let mut state = open("#/hash-ring?explore=resize");
     let question = state.question().unwrap();
     let target = question.settings.iter().find(|setting| setting.key == "target").unwrap();
-    let scale = Scale::of(question, target, state.extras().unwrap(), None).unwrap();
+    let scale = Scale::of(question, target, state.extras().unwrap()).unwrap();
     play_story(&mut state);
     type_value(&mut state, &scale, "16");
     state.finish_work();
@@ -141,7 +141,7 @@ fn a_typed_number_has_the_unit_that_its_field_shows_and_nonsense_is_refused() {
     let mut state = open("#/cache?explore=loss");
     let question = state.question().unwrap();
     let memory = question.settings.iter().find(|setting| setting.key == "memory").unwrap();
-    let scale = Scale::of(question, memory, state.extras().unwrap(), None).unwrap();
+    let scale = Scale::of(question, memory, state.extras().unwrap()).unwrap();
     let index = state.setting_index("memory").unwrap();
     type_value(&mut state, &scale, "5");
     assert_eq!((name(&state), state.run().setting_value(index)), (Some("loss"), 5_000));
@@ -189,7 +189,7 @@ fn a_replayed_story_is_at_its_end_until_the_main_button_is_pressed() {
     assert!((15_000.0..=20_000.0).contains(&replay_ms), "{replay_ms}");
 
     let question = state.question().unwrap();
-    let consumers = Scale::of(question, &question.settings[1], state.extras().unwrap(), None);
+    let consumers = Scale::of(question, &question.settings[1], state.extras().unwrap());
     choose_stop(&mut state, &consumers.unwrap(), 0);
     state.finish_work();
     let (conclusion, is_at_end, is_playing) = answer(&state);

@@ -17,9 +17,8 @@ fn ask(state: &mut PageState, name: &str) {
 
 #[test]
 fn any_other_change_leaves_the_question_and_one_press_leads_back() {
-    let changes: [fn(&mut PageState); 4] = [
+    let changes: [fn(&mut PageState); 3] = [
         |state| set(state, "placement", "mod-n"),
-        |state| set(state, "servers", "40"),
         |state| state.act("crash(1)"),
         |state| state.set_seed(99),
     ];
@@ -35,6 +34,18 @@ fn any_other_change_leaves_the_question_and_one_press_leads_back() {
         assert_eq!(value(&state, "keys"), 1_000, "change {index}");
         back_to_question(&mut state);
         assert_eq!(state.address(), before, "change {index}");
+    }
+}
+
+#[test]
+fn a_value_beyond_a_control_leads_back_to_the_questions_own_also_after_a_reload() {
+    let mut state = open_link(MOVED);
+    let opening = state.address();
+    set(&mut state, "servers", "40");
+    for mut state in [open_link(&state.history_entry().fragment), state] {
+        assert_eq!(name(&state), None);
+        back_to_question(&mut state);
+        assert_eq!(state.address(), opening);
     }
 }
 

@@ -1,18 +1,29 @@
 //! Which line of the estimate stands for each input of a simulator, and the link that results.
 
-use super::{Simulator, inputs};
-use crate::state::PageState;
+use super::{SIMULATORS, Simulator, inputs};
+use crate::state::edits::Edit;
+use crate::state::{Changed, PageState};
 use explainer::page::{Amount, Meaning};
 use link::{ESTIMATE_KEY, Link, QUESTION_KEY};
 use std::collections::BTreeMap;
 
-/// The name of the line that the reader has picked for each meaning. An empty name picks none.
-pub type Picks = BTreeMap<Meaning, String>;
+/// With a meaning's name after it, the link parameter with the name of the line that the reader has
+/// picked for that meaning. An empty name picks none.
+const PICK_PREFIX: &str = "explore.pick.";
+
+pub fn is_pick(key: &str) -> bool {
+    key.starts_with(PICK_PREFIX)
+}
+
+fn key_of_pick(meaning: Meaning) -> String {
+    format!("{PICK_PREFIX}{}", inputs::name(meaning))
+}
 
 /// The numbers of the open sheet.
 #[derive(Clone, Default, PartialEq)]
 pub struct Estimate {
     amounts: Vec<Amount>,
+    picks: BTreeMap<Meaning, String>,
     /// The parameters of its own link.
     query: String,
 }
@@ -25,7 +36,9 @@ impl Estimate {
     pub fn of(state: &PageState) -> Estimate {
         let entry = state.history_entry();
         let fragment = entry.complete.unwrap_or(entry.fragment);
+        let picked = |meaning| Some((meaning, state.parameter(&key_of_pick(meaning))?.into()));
         Estimate {
+            picks: SIMULATORS.iter().flat_map(Simulator::inputs).filter_map(picked).collect(),
             amounts: state.extras().map(|run| run.amounts()).unwrap_or_default(),
             query: fragment.split_once('?').map_or("", |(_, query)| query).into(),
         }
@@ -37,8 +50,8 @@ impl Estimate {
     }
 
     /// The reader's pick, or else the line that has this meaning in an example.
-    pub fn line(&self, meaning: Meaning, picks: &Picks) -> Option<&Amount> {
-        let picked = picks.get(&meaning);
+    pub fn line(&self, meaning: Meaning) -> Option<&Amount> {
+        let picked = self.picks.get(&meaning);
         if picked.is_some_and(String::is_empty) {
             return None;
         }
@@ -47,8 +60,8 @@ impl Estimate {
     }
 
     /// `None` while the simulator lacks the line that it needs.
-    pub fn link(&self, simulator: &Simulator, picks: &Picks) -> Option<String> {
-        let with_line = |meaning: &Meaning| Some((*meaning, self.line(*meaning, picks)?));
+    pub fn link(&self, simulator: &Simulator) -> Option<String> {
+        let with_line = |meaning: &Meaning| Some((*meaning, self.line(*meaning)?));
         let needed = simulator.needs.iter().find_map(with_line)?;
 
         let mut parts = vec![(QUESTION_KEY.into(), simulator.question.into())];
@@ -63,10 +76,14 @@ impl Estimate {
     }
 }
 
-/// Notes the reader's pick. Of the inputs between which a simulator lets them choose, one remains.
-pub fn pick(picks: &mut Picks, simulator: &Simulator, meaning: Meaning, name: String) {
-    if simulator.needs.contains(&meaning) {
-        picks.extend(simulator.needs.iter().map(|other| (*other, String::new())));
-    }
-    picks.insert(meaning, name);
+/// Makes the reader's pick a part of their sheet. Of the inputs between which a simulator lets them
+/// choose, one remains.
+pub fn pick(state: &mut PageState, simulator: &Simulator, meaning: Meaning, name: &str) {
+    state.edit(Edit::Data, None, |state| {
+        if simulator.needs.contains(&meaning) {
+            simulator.needs.iter().for_each(|other| state.set_parameter(&key_of_pick(*other), ""));
+        }
+        state.set_parameter(&key_of_pick(meaning), name);
+    });
+    state.changes.add(&[Changed::Input]);
 }

@@ -31,10 +31,15 @@ fn properties(meaning: Meaning) -> (&'static str, &'static str, Dimension) {
     }
 }
 
+/// What links call it.
+pub fn name(meaning: Meaning) -> &'static str {
+    let (name, ..) = properties(meaning);
+    name
+}
+
 /// Such as `estimate.data`.
 pub fn key(meaning: Meaning) -> String {
-    let (name, ..) = properties(meaning);
-    format!("{ESTIMATE_KEY}.{name}")
+    format!("{ESTIMATE_KEY}.{}", name(meaning))
 }
 
 pub fn label(meaning: Meaning) -> &'static str {

@@ -57,7 +57,8 @@ impl Sizes {
     /// Reads parameters such as `estimate.data=5000000:stored`.
     fn read(simulator: &Simulator, parameters: &[(String, String)]) -> (Sizes, Vec<Complaint>) {
         let (mut sizes, mut complaints) = (Sizes::default(), Vec::new());
-        for (key, text) in parameters.iter().filter(|(key, _)| key != ESTIMATE_KEY) {
+        let is_size = |key: &str| link::is_of_estimate(key) && key != ESTIMATE_KEY;
+        for (key, text) in parameters.iter().filter(|(key, _)| is_size(key)) {
             let meaning = simulator.inputs().find(|meaning| inputs::key(*meaning) == *key);
             let (number, name) = text.split_once(':').unwrap_or((text, ""));
             let value = sim::decimal::parse(number).filter(|value| inputs::RANGE.contains(value));
@@ -100,20 +101,20 @@ fn fitted(simulator: &Simulator, sizes: &Sizes, schema: &'static [SettingSpec]) 
     Some(fit)
 }
 
-/// Takes the parameters of an estimate out of a link.
-pub(super) fn take_origin(link: &mut Link) -> Vec<(String, String)> {
-    link.parts.extract_if(.., |(key, _)| link::is_of_estimate(key)).collect()
+/// Whether a link's parameter is about an estimate: one of its numbers, or a pick among its lines.
+pub(super) fn is_key(key: &str) -> bool {
+    link::is_of_estimate(key) || choice::is_pick(key)
 }
 
-/// The question's run, at the sizes in `origin` if it takes them.
+/// The question's run, at the sizes in `parameters` if it takes them.
 pub(super) fn run_of(
     entry: &Entry,
     question: &Question,
-    origin: &[(String, String)],
+    parameters: &[(String, String)],
     complaints: &mut Vec<Complaint>,
 ) -> Link {
     let mut run = question.run.clone();
-    if origin.is_empty() {
+    if !parameters.iter().any(|(key, _)| link::is_of_estimate(key)) {
         return run;
     }
     let Some(simulator) = simulator(entry.meta.slug).filter(|it| it.question == question.name)
@@ -122,7 +123,7 @@ pub(super) fn run_of(
             .push(Complaint::new(ESTIMATE_KEY, "this question takes no sizes from an estimate"));
         return run;
     };
-    let (sizes, more) = Sizes::read(simulator, origin);
+    let (sizes, more) = Sizes::read(simulator, parameters);
     complaints.extend(more);
     let Some(fit) = fitted(simulator, &sizes, entry.schema) else {
         let keys: Vec<_> = simulator.needs.iter().map(|meaning| inputs::key(*meaning)).collect();
@@ -150,7 +151,7 @@ pub struct Origin {
 }
 
 pub fn origin(state: &PageState) -> Option<Origin> {
-    let parameters = state.origin();
+    let parameters = &state.exploring.parameters;
     let simulator = simulator(state.topic.meta().slug)?;
     state.latest_question().filter(|question| question.name == simulator.question)?;
     let (sizes, _) = Sizes::read(simulator, parameters);

@@ -1,4 +1,4 @@
-use super::choice::{Estimate, Picks, pick};
+use super::choice::{Estimate, pick};
 use super::*;
 use crate::state::explore::asking::{self, tests::name, tests::set};
 use crate::state::tests::open;
@@ -22,11 +22,12 @@ fn own_sheet() -> PageState {
 
 fn link_from(sheet: &PageState, slug: &str, lines: &[(Meaning, &str)]) -> Option<String> {
     let simulator = simulator(slug).unwrap();
-    let mut picks = Picks::new();
+    let entry = sheet.history_entry();
+    let mut sheet = open(&entry.complete.unwrap_or(entry.fragment));
     for (meaning, line) in lines {
-        pick(&mut picks, simulator, *meaning, line.to_string());
+        pick(&mut sheet, simulator, *meaning, line);
     }
-    Estimate::of(sheet).link(simulator, &picks)
+    Estimate::of(&sheet).link(simulator)
 }
 
 /// Opens a simulator from the sheet above.
@@ -226,4 +227,16 @@ fn extreme_numbers_give_valid_settings() {
             }
         }
     }
+}
+
+#[test]
+fn a_pick_stays_with_its_sheet() {
+    let ring = simulator("hash-ring").unwrap();
+    let line = |state: &PageState| Some(Estimate::of(state).line(Meaning::Data)?.name.clone());
+    let mut state = open(&format!("#/capacity?sheet={}", link::encode("stored = 3 TB")));
+    pick(&mut state, ring, Meaning::Data, "stored");
+    assert_eq!(line(&open(&state.history_entry().fragment)).as_deref(), Some("stored"));
+
+    crate::state::explore::asking::tests::set(&mut state, "preset", "messenger");
+    assert_eq!(line(&state), line(&open("#/capacity?preset=messenger")));
 }

@@ -9,6 +9,7 @@ use super::chapter::Chapter;
 use crate::markup::handle;
 use crate::state::steps::attempt;
 use crate::state::steps::described;
+use crate::state::steps::figure::Left;
 use crate::web::dom::bind::Bound;
 use crate::web::dom::observers::in_window;
 use crate::web::dom::owned::effect;
@@ -20,7 +21,6 @@ use crate::web::paint::canvas::Fit;
 use crate::web::state::progress::note_guess;
 use crate::web::state::{
     Host, PageContext, PageState, PaneKind, Place, Side, open_step, provide_page, use_page,
-    way_back,
 };
 use crate::web::widgets::caption::Announcer;
 use crate::web::widgets::computing::Computing;
@@ -33,7 +33,7 @@ use explainer::Entry;
 use leptos::ev;
 use leptos::prelude::*;
 use std::rc::Rc;
-use teaching::lesson::{Attempt, Variation};
+use teaching::lesson::Variation;
 use teaching::{Picture, Step};
 
 /// A figure is simulated while it is within this CSS margin around the viewport.
@@ -70,10 +70,8 @@ pub struct Article {
 pub struct Memory {
     /// The index of the answer that they have guessed.
     guess: Option<usize>,
-    /// The run with the reader's changes. `None` if they have made none.
-    attempt: Option<Attempt>,
+    left: Left,
     pub has_played: bool,
-    is_solved: bool,
 }
 
 /// The memories of all figures. They outlive a figure's run, and a detour to the Explore screen.
@@ -112,7 +110,7 @@ impl Figure {
         let mut tasks = lesson.article_steps().into_iter().filter(|step| step.task.is_some());
         tasks.all(|step| {
             let spot = Spot::InChapter(Place { lesson, step: step.name });
-            Figure { spot, ..self }.memory().is_solved
+            Figure { spot, ..self }.memory().left.is_solved
         })
     }
 }
@@ -128,21 +126,12 @@ pub fn WithRun<V: IntoView + 'static, F: Fn() -> V + 'static>(
     let open = move || async move {
         let place = figure.spot.place();
         let step = place.get().ok_or(Missing)?;
-        let link = match figure.memory().attempt {
-            Some(attempt) => attempt.link_at(attempt.until),
-            None if step.is_stepped() => step.link(),
-            None => step.attempt().link_at(step.until),
-        };
+        let link = figure.memory().left.link(step);
         open_step(figure.article.entry, place, &link, percent).await.ok_or(Missing)
     };
     let content = move |opened| {
         let page = PageContext::new(opened, Host::Article);
-        let memory = figure.memory();
-        page.update(|state| {
-            state.lesson.attempt = memory.attempt;
-            state.lesson.is_solved = memory.is_solved;
-            attempt::go_to_ending(state);
-        });
+        page.update(|state| figure.memory().left.resume(state));
         provide_page(page);
         show()
     };
@@ -192,7 +181,7 @@ fn LiveFigure(
         task.flag("data-solved", move || page.is_solved());
     }
     algorithm::bind(&section, page, step);
-    bind_buttons(&section, figure, step);
+    bind_buttons(&section, step);
     if let Some(place) = section.try_find(handle::FACT_PLACE) {
         place.fill(Fact);
     }
@@ -238,7 +227,7 @@ fn Outcome(picture: Picture) -> impl IntoView {
 }
 
 /// Binds the buttons “Play”, “Start again” and “Open in Explore”, if the figure has them.
-fn bind_buttons(section: &Bound, figure: Figure, step: &'static Step) {
+fn bind_buttons(section: &Bound, step: &'static Step) {
     let page = use_page();
     if let Some(play) = section.try_find(handle::PLAY) {
         let has_label = play.get_attr(handle::PLAY_LABEL.name()).is_some();
@@ -250,9 +239,8 @@ fn bind_buttons(section: &Bound, figure: Figure, step: &'static Step) {
     }
     if let Some(explore) = section.try_find(handle::TO_RUN) {
         explore.clone().on(ev::click, move |_| {
-            way_back::leave_article_at(Some(figure.spot.place()));
             // The browser reads `href` after this handler, so the link opens the current run.
-            let fragment = link::write(&page.with_untracked(PageState::link_to_explore));
+            let fragment = link::write(&page.with_untracked(PageState::link_from_article));
             explore.set_attr("href", Some(&fragment));
         });
     }
@@ -263,13 +251,12 @@ fn keep_memory(figure: Figure, guess: State<Option<usize>>, chapter: Option<Chap
     let page = use_page();
     effect(move || {
         let before = figure.memory();
-        let attempt = page.attempt();
-        let is_solved = page.is_solved();
-        let has_played = page.is_playing() || attempt.is_some() || before.has_played;
-        figure.remember(Memory { guess: guess.get(), attempt, has_played, is_solved });
+        let left = page.with(Left::of);
+        let has_played = page.is_playing() || page.attempt().is_some() || before.has_played;
+        figure.remember(Memory { guess: guess.get(), left, has_played });
         if let Some(chapter) = chapter
-            && is_solved
-            && !before.is_solved
+            && page.is_solved()
+            && !before.left.is_solved
             && figure.are_tasks_done()
         {
             chapter.set_finished(true);

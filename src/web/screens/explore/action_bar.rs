@@ -27,6 +27,7 @@ use explainer::player::HistoryDirection;
 use leptos::ev;
 use leptos::prelude::*;
 use questions::{Action, Button, Command};
+use std::sync::OnceLock;
 
 #[component]
 pub fn ActionBar() -> impl IntoView {
@@ -151,17 +152,23 @@ fn StoryButton() -> impl IntoView {
 }
 
 /// The button for one of a question's actions. While the action is impossible, the button is
-/// disabled, but keeps its place, its last label and the focus.
+/// disabled, but keeps its place and the focus. It then has the label that it opens with.
 #[component]
 fn AskedButton(action: &'static Action) -> impl IntoView {
     let page = use_page();
     page.with_untracked(|state| action.button(state.extras()?))?;
-    let button = Memo::new(move |before: Option<&Button>| {
-        let now = page.with(|state| action.button(state.extras()?)).unwrap_or_default();
-        match before {
-            Some(before) if now.label.is_empty() => Button { command: None, ..before.clone() },
-            _ => now,
+    let first_label = OnceLock::new();
+    let button = page.memo(move |state| {
+        let now = state.extras().and_then(|run| action.button(run)).unwrap_or_default();
+        if !now.label.is_empty() {
+            return now;
         }
+        let at_opening = || {
+            let (run, _) = state.extras()?.open_beside(&state.question()?.run);
+            Some(action.button(&*run)?.label)
+        };
+        let label: &String = first_label.get_or_init(|| at_opening().unwrap_or_default());
+        Button { label: label.clone(), command: None }
     });
 
     let last_pressed = State::new(String::new());

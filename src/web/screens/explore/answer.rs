@@ -27,17 +27,8 @@ struct Control {
 
 impl Control {
     fn new(question: &'static Question, setting: &'static Setting) -> Control {
-        let page = use_page();
-        let scale = Memo::new(move |before: Option<&Option<Scale>>| {
-            page.with(|state| {
-                Scale::of(
-                    question,
-                    setting,
-                    state.edited_extras()?,
-                    before.and_then(Option::as_ref),
-                )
-            })
-        });
+        let scale =
+            use_page().memo(move |state| Scale::of(question, setting, state.edited_extras()?));
         Control { setting, scale }
     }
 
@@ -208,15 +199,15 @@ fn SettingControl(scale: Memo<Option<Scale>>) -> impl IntoView {
             page.update(|state| asking::choose_stop(state, &scale, position));
         }
     };
-    // A typed value adds a stop. The field stays meanwhile, and so keeps the focus.
+    // A typed value adds a stop, and the next move takes it away. The field and the slider stay
+    // meanwhile, and so keep the focus and the drag.
     let control = if scale.get_untracked()?.is_choice() {
         let list = move |stops| view! { <DropDown name stops position is_idle choose /> };
         view! { <Remount on=stops children=list /> }.into_any()
     } else {
-        let slider = move |stops| view! { <Slider name stops position is_idle choose /> };
         view! {
             <Field scale position is_idle />
-            <div class="track"><Remount on=stops children=slider /></div>
+            <div class="track"><Slider name stops position is_idle choose /></div>
         }
         .into_any()
     };
@@ -263,14 +254,14 @@ fn Field(scale: Memo<Option<Scale>>, position: Memo<usize>, is_idle: Memo<bool>)
 #[component]
 fn Slider(
     name: Memo<String>,
-    stops: Vec<Stop>,
+    stops: Memo<Vec<Stop>>,
     position: Memo<usize>,
     is_idle: Memo<bool>,
     choose: impl Fn(usize) + 'static,
 ) -> impl IntoView {
     let page = use_page();
     let input = NodeRef::<html::Input>::new();
-    let labels = stops.into_iter().map(|stop| stop.label).collect();
+    let labels = move || stops.get().into_iter().map(|stop| stop.label).collect();
     bind_word_slider(input, labels, move || position.get(), choose);
     // Each drag is one step of Undo.
     let begin_drag = move |_| page.update(PageState::end_series);

@@ -62,5 +62,5 @@ fn has_no_number_of(question: &'static Question, state: &PageState) -> bool {
     let Some(run) = state.edited_extras() else { return false };
     let mut numbers =
         question.settings.iter().filter(|it| it.key.starts_with(Control::SHEET)).peekable();
-    numbers.peek().is_some() && numbers.all(|it| Scale::of(question, it, run, None).is_none())
+    numbers.peek().is_some() && numbers.all(|it| Scale::of(question, it, run).is_none())
 }

@@ -1,7 +1,7 @@
 //! The key results of the reader's own simulation, and a chart of one of them over time.
 
+use crate::state::explore::own_simulation;
 use crate::web::dom::rows::bind_rows;
-use crate::web::dom::signal::State;
 use crate::web::state::{PageState, use_page};
 use crate::web::widgets::question_chart::ChartOverTime;
 use explainer::KeyResult;
@@ -59,7 +59,8 @@ pub fn KeyResults() -> impl IntoView {
 
 #[component]
 fn ResultOverTime(results: Memo<Vec<KeyResult>>) -> impl IntoView {
-    let chosen_id = State::new(String::new());
+    let page = use_page();
+    let chosen_id = page.memo(|state| own_simulation::charted_result(state).to_string());
     let result = Memo::new(move |_| {
         // `false` is less than `true`, so this finds the chosen result, or else the first.
         results.get().into_iter().min_by_key(|result| result.id() != chosen_id.get())
@@ -70,14 +71,15 @@ fn ResultOverTime(results: Memo<Vec<KeyResult>>) -> impl IntoView {
     });
     let list = NodeRef::<html::Select>::new();
     bind_rows(list, options, move |(id, name)| {
-        let is_chosen = result.get_untracked().is_some_and(|result| result.id() == id);
-        view! { <option value=id selected=is_chosen>{name}</option> }
+        let value = id.clone();
+        let is_chosen = move || result.get().is_some_and(|result| result.id() == id);
+        view! { <option value=value prop:selected=is_chosen>{name}</option> }
     });
+    let choose = move |event| {
+        page.update(|state| own_simulation::chart_result(state, &event_target_value(&event)))
+    };
     view! {
-        <label>
-            "Over time"
-            <select node_ref=list on:change=move |event| _ = chosen_id.set(event_target_value(&event)) />
-        </label>
+        <label>"Over time" <select node_ref=list on:change=choose /></label>
         <ChartOverTime result />
     }
 }

@@ -22,7 +22,7 @@ use crate::markup::address;
 use crate::state::steps::navigation;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::site;
-use crate::web::state::{PageState, Place, Tab, use_page, way_back};
+use crate::web::state::{PageState, Place, Tab, use_page};
 use crate::web::widgets::calculator::{Templates, Worksheet};
 use crate::web::widgets::card::RunCard;
 use crate::web::widgets::overlays::Overlays;
@@ -52,7 +52,7 @@ pub fn ExploreScreen() -> impl IntoView {
     let waiting_place = Memo::new(move |_| page.waiting_place());
     // The picture stays pinned in view while the reader adjusts settings. A calculator's text tab
     // pins it like its sliders do, so that the tabs do not move when the reader switches.
-    let is_adjusting = move || match page.layout.tab.get() {
+    let is_adjusting = move || match page.tab() {
         Tab::Settings => page.with_untracked(|state| state.has_settings() || state.has_sliders()),
         Tab::Text => page.with_untracked(PageState::has_sliders),
         Tab::Workbench | Tab::Writing => false,
@@ -118,7 +118,7 @@ fn timeline_state(state: &PageState) -> &'static str {
 fn WayBack(place: Place) -> impl IntoView {
     let page = use_page();
     let title = place.get()?.title;
-    let content = if way_back::is_from_article(place) {
+    let content = if page.with_untracked(|state| state.lesson.waits_in_article) {
         let href = site::href(&address::near_step(page.topic(), place.lesson, place.step));
         view! {
             <small>{format!("You are exploring the run of “{title}”.")}</small>

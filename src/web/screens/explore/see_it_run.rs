@@ -1,13 +1,12 @@
 //! “See it run”: the dialog that opens a simulator at the sizes of an estimate, and the note on the
 //! simulator's page that says where its sizes come from.
 
-use crate::state::explore::sizing::choice::{self, Estimate, Picks};
+use crate::state::explore::sizing::choice::{self, Estimate};
 use crate::state::explore::sizing::{self, Origin, SIMULATORS, Simulator};
 use crate::web::dom::owned::effect;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use crate::web::dom::site;
-use crate::web::dom::visit::use_visit;
 use crate::web::state::use_page;
 use crate::web::widgets::modal::{Modal, Sheet};
 use explainer::page::{Amount, Meaning};
@@ -16,10 +15,6 @@ use leptos::prelude::*;
 
 const TITLE: &str = "See it run";
 
-/// The reader's picks stay while they go to a simulator and back.
-#[derive(Default)]
-struct KeptPicks(Picks);
-
 #[component]
 pub fn SeeItRun() -> impl IntoView {
     let page = use_page();
@@ -27,21 +22,21 @@ pub fn SeeItRun() -> impl IntoView {
     if !page.with_untracked(Estimate::is_open) || site::included_topics().is_some() {
         return None;
     }
-    let estimate = State::new(None);
-    let shown = Memo::new(move |_| estimate.get());
+    let is_open = State::new(false);
+    let shown = Memo::new(move |_| is_open.get());
     let dialog = NodeRef::<html::Dialog>::new();
-    let open = move |_| _ = estimate.set(Some(page.with_untracked(Estimate::of)));
+    let open = move |_| _ = is_open.set(true);
     let on_close = move || {
         if let Some(dialog) = dialog.get_untracked() {
             dialog.close();
         }
-        estimate.set(None);
+        is_open.set(false);
     };
-    let content = move |estimate: Option<Estimate>| {
-        let estimate = estimate?;
+    let content = move |is_open: bool| {
+        is_open.then_some(())?;
         // As an effect of the content, this runs when there is something to focus.
         effect(move || _ = dialog.get_untracked().map(|dialog| dialog.show_modal()));
-        Some(view! { <Sheet title=TITLE on_close><Simulators estimate /></Sheet> })
+        Some(view! { <Sheet title=TITLE on_close><Simulators /></Sheet> })
     };
     Some(view! {
         <button type="button" aria-haspopup="dialog" on:click=open>{TITLE}</button>
@@ -52,12 +47,9 @@ pub fn SeeItRun() -> impl IntoView {
 }
 
 #[component]
-fn Simulators(estimate: Estimate) -> impl IntoView {
-    let kept = use_visit::<KeptPicks>();
-    let picks = State::new(kept.read_value().0.clone());
-    effect(move || kept.write_value().0 = picks.get());
-    let estimate = StoredValue::new(estimate);
-    let row = move |simulator| view! { <SimulatorRow simulator estimate picks /> };
+fn Simulators() -> impl IntoView {
+    let estimate = use_page().input_memo(Estimate::of);
+    let row = move |simulator| view! { <SimulatorRow simulator estimate /> };
     view! {
         <div class="sheet-body see-it-run">
             <p class="soft">
@@ -70,13 +62,9 @@ fn Simulators(estimate: Estimate) -> impl IntoView {
 }
 
 #[component]
-fn SimulatorRow(
-    simulator: &'static Simulator,
-    estimate: StoredValue<Estimate>,
-    picks: State<Picks>,
-) -> impl IntoView {
-    let href = Memo::new(move |_| estimate.read_value().link(simulator, &picks.get()));
-    let picker = move |meaning| view! { <LinePicker simulator meaning estimate picks /> };
+fn SimulatorRow(simulator: &'static Simulator, estimate: Memo<Estimate>) -> impl IntoView {
+    let href = Memo::new(move |_| estimate.read().link(simulator));
+    let picker = move |meaning| view! { <LinePicker simulator meaning estimate /> };
     view! {
         <section aria-label=simulator.title>
             <h3><a href=href>{simulator.title}</a></h3>
@@ -90,28 +78,25 @@ fn SimulatorRow(
 fn LinePicker(
     simulator: &'static Simulator,
     meaning: Meaning,
-    estimate: StoredValue<Estimate>,
-    picks: State<Picks>,
+    estimate: Memo<Estimate>,
 ) -> impl IntoView {
+    let page = use_page();
     let chosen = Memo::new(move |_| {
-        let estimate = estimate.read_value();
-        estimate.line(meaning, &picks.get()).map(|line| line.name.clone()).unwrap_or_default()
+        estimate.read().line(meaning).map(|line| line.name.clone()).unwrap_or_default()
     });
     let option = move |name: String, text: String| {
         let value = name.clone();
         view! { <option value=value prop:selected=move || chosen.get() == name>{text}</option> }
     };
     let line = |line: &Amount| option(line.name.clone(), format!("{}: {}", line.name, line.text));
-    let lines: Vec<_> = estimate.read_value().candidates(meaning).map(line).collect();
+    let lines: Vec<_> = estimate.read_untracked().candidates(meaning).map(line).collect();
     let without_line = match (simulator.needs.contains(&meaning), lines.is_empty()) {
         (false, _) => "Not in my sheet",
         (true, false) => "Pick a line",
         (true, true) => "No line has this unit",
     };
     let pick = move |event| {
-        let mut picked = picks.get_untracked();
-        choice::pick(&mut picked, simulator, meaning, event_target_value(&event));
-        picks.set(picked);
+        page.update(|state| choice::pick(state, simulator, meaning, &event_target_value(&event)))
     };
     view! {
         <label>

@@ -3,7 +3,7 @@
 
 use super::column::Column;
 use crate::web::dom::owned::effect;
-use crate::web::dom::visit::use_visit;
+use crate::web::state::work::with_work_untracked;
 use crate::web::state::{PageState, Tab, use_page};
 use crate::web::tools::authoring::WritingPanel;
 use crate::web::widgets::calculator::CalculatorEditor;
@@ -11,11 +11,9 @@ use crate::web::widgets::workbench::Workbench;
 use leptos::prelude::*;
 use leptos::{ev, html};
 
-/// Once the reader has opened the form of a slide, its tab stays, also in other topics.
-#[derive(Default)]
-struct WritingTab {
-    was_opened: bool,
-}
+/// The store's name for the form of a slide. Once that has a lecture open, its tab stays, also in
+/// other topics.
+const SLIDE_FORM: &str = "slide-form";
 
 /// The tabs that this topic can have, with their labels. An empty label leaves a tab out.
 fn labelled_tabs(state: &PageState) -> Vec<(Tab, &'static str)> {
@@ -62,11 +60,16 @@ struct TabButton {
 /// The row of tab buttons. It is hidden unless there is a choice.
 #[component]
 fn TabList(tabs: Vec<(Tab, &'static str)>) -> impl IntoView {
-    let selected = use_page().layout.tab;
-    let writing = use_visit::<WritingTab>();
-    effect(move || writing.write_value().was_opened |= selected.get() == Tab::Writing);
+    let page = use_page();
+    effect(move || {
+        if page.tab() == Tab::Writing {
+            with_work_untracked(|store| store.set_open_in(SLIDE_FORM, store.open_lecture()));
+        }
+    });
+    let has_slide_form =
+        || with_work_untracked(|store| store.open_in(SLIDE_FORM).and_then(|id| store.get(id)));
     let is_visible =
-        move |tab| tab != Tab::Writing || selected.get() == tab || writing.read_value().was_opened;
+        move |tab| tab != Tab::Writing || page.tab() == tab || has_slide_form().is_some();
 
     let new_button = |(tab, label)| TabButton { tab, label, node_ref: NodeRef::new() };
     let buttons: StoredValue<Vec<_>> = StoredValue::new(tabs.into_iter().map(new_button).collect());
@@ -76,8 +79,10 @@ fn TabList(tabs: Vec<(Tab, &'static str)>) -> impl IntoView {
 
     let move_by_arrow = move |event: ev::KeyboardEvent| {
         let visible = visible();
-        let here =
-            visible.iter().position(|button| button.tab == selected.get_untracked()).unwrap_or(0);
+        let here = visible
+            .iter()
+            .position(|button| button.tab == page.with_untracked(|state| state.tab))
+            .unwrap_or(0);
         // The tabs wrap around, so one step to the left is all but one step to the right.
         let distance = match &*event.key() {
             "ArrowRight" => 1,
@@ -88,7 +93,7 @@ fn TabList(tabs: Vec<(Tab, &'static str)>) -> impl IntoView {
         if let Some(TabButton { tab, node_ref, .. }) = visible.iter().cycle().nth(here + distance)
             && let Some(button) = node_ref.get_untracked()
         {
-            selected.set(*tab);
+            page.update(|state| state.show_tab(*tab));
             let _ = button.focus();
         }
     };
@@ -98,11 +103,11 @@ fn TabList(tabs: Vec<(Tab, &'static str)>) -> impl IntoView {
                 type="button"
                 role="tab"
                 data-tab=label
-                aria-selected=move || (selected.get() == tab).to_string()
-                tabindex=move || if selected.get() == tab { "0" } else { "-1" }
+                aria-selected=move || (page.tab() == tab).to_string()
+                tabindex=move || if page.tab() == tab { "0" } else { "-1" }
                 hidden=move || !is_visible(tab)
                 node_ref=node_ref
-                on:click=move |_| _ = selected.set(tab)
+                on:click=move |_| page.update(|state| state.show_tab(tab))
             >
                 {label}
             </button>
@@ -126,7 +131,7 @@ fn TabList(tabs: Vec<(Tab, &'static str)>) -> impl IntoView {
 /// opened in it. It is focusable, so that the keyboard can scroll it.
 #[component]
 fn TabPanel(tab: Tab, label: &'static str) -> impl IntoView {
-    let selected = use_page().layout.tab;
+    let page = use_page();
     let content = match tab {
         Tab::Workbench => view! { <Workbench /> }.into_any(),
         Tab::Text => view! { <CalculatorEditor /> }.into_any(),
@@ -139,7 +144,7 @@ fn TabPanel(tab: Tab, label: &'static str) -> impl IntoView {
             role="tabpanel"
             tabindex="0"
             aria-label=label
-            hidden=move || selected.get() != tab
+            hidden=move || page.tab() != tab
         >
             {content}
         </div>

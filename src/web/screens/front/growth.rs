@@ -33,7 +33,8 @@ pub fn bind(place: Bound) {
         .element()
         .and_then(|input| input.dyn_ref::<HtmlInputElement>()?.value().parse().ok());
     let stop = State::new(first_stop.unwrap_or(0));
-    let words = stops.iter().map(|users| abbreviated(*users)).collect();
+    let words: Vec<_> = stops.iter().map(|users| abbreviated(*users)).collect();
+    let words = move || words.clone();
     let word =
         bind_word_slider(&slider, words, move || stop.get(), move |wanted| _ = stop.set(wanted));
     place.find(handle::CONTROL_VALUE).text(move || word.get());

@@ -34,11 +34,7 @@ fn bind_button(button: &Bound, headline: &'static Headline) {
     let label = move || {
         headline.presses.get(presses.get()).map_or("Start again", |(label, _)| label).to_string()
     };
-    button.text(label).on(ev::click, move |event| {
-        // The second half of a double click would hit the next label.
-        if event.detail() > 1 {
-            return;
-        }
+    button.text(label).on(ev::click, move |_| {
         let done = presses.get_untracked();
         if let Some((label, action)) = headline.presses.get(done) {
             presses.set(done + 1);

@@ -3,7 +3,7 @@
 
 use crate::markup::algorithm::{self, DECIDED, RAN};
 use crate::markup::handle;
-use crate::state::steps::{attempt, walkthrough};
+use crate::state::steps::{pressing, walkthrough};
 use crate::web::dom::bind::Bound;
 use crate::web::dom::owned::effect;
 use crate::web::dom::signal::State;
@@ -103,8 +103,8 @@ impl Stepper {
         buttons.find(handle::EVENT_NUMBER).text(move || self.with(|cursor| cursor.position()));
         buttons
             .find(handle::UNDO_PRESS)
-            .flag("hidden", move || !page.with(attempt::can_undo_press))
-            .on(ev::click, move |_| page.update(attempt::undo_press));
+            .flag("hidden", move || !page.with(pressing::can_undo_press))
+            .on(ev::click, move |_| page.update(pressing::undo_press));
         // A disabled button would lose the keyboard's focus.
         buttons
             .find(handle::EARLIER)

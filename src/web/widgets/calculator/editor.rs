@@ -4,7 +4,6 @@
 //! the `<textarea>` and the run in step: typing is passed to the run, and a text that the run gets
 //! elsewhere, from a preset or a slider, is written into the field.
 
-use super::own_lines::OwnLines;
 use crate::state::editor;
 use crate::web::dom::bind::{body, target_of};
 use crate::web::dom::owned::effect;
@@ -23,7 +22,6 @@ use web_sys::HtmlTextAreaElement;
 pub struct Editor {
     pub label: &'static str,
     pub field: NodeRef<html::Textarea>,
-    pub own_lines: OwnLines,
     page: PageContext,
     /// The text in the field. It is not bound with `prop:value`, because a new text and its caret
     /// are set together.
@@ -38,7 +36,6 @@ pub fn provide_editor() -> Editor {
     let editor = Editor {
         label: page.with_untracked(|state| state.run().text_label()),
         field: NodeRef::new(),
-        own_lines: OwnLines::new(),
         page,
         draft: State::new(String::new()),
         content: State::new(Arc::new(
@@ -160,7 +157,6 @@ impl Editor {
     /// Records an edit that the run has accepted.
     fn keep(self, text: &str) {
         self.draft.set(text.into());
-        self.own_lines.keep(text);
     }
 
     fn fill_field(self, before: &str, text: &str) {
@@ -216,7 +212,6 @@ impl Editor {
         let draft = self.draft.get_untracked();
         // The field has the text already if the reader has typed it.
         if draft != content.text {
-            self.own_lines.note_change(&draft, &content.text);
             self.draft.set(content.text.clone());
             caret::set_text(&field, &content.text);
         }

@@ -7,7 +7,6 @@ mod details;
 mod editor;
 mod measure;
 mod names;
-mod own_lines;
 mod pad;
 mod roles;
 mod rows;

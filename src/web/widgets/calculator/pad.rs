@@ -7,7 +7,6 @@ use super::editor::{Editor, provide_editor, use_editor};
 use super::names::{Autocomplete, LIST_ID, NameList};
 use super::roles::{self, RoleButtons};
 use super::rows::{self, Line};
-use crate::state::editor;
 use crate::web::dom::bind::body;
 use crate::web::dom::owned::{Timer, effect};
 use crate::web::dom::remount::Remount;
@@ -51,37 +50,7 @@ pub fn Heading() -> impl IntoView {
             Side::Second => format!("{label}: B"),
         }
     };
-    view! {
-        <h2 class="small" prop:textContent=title />
-        <PutBackButton />
-    }
-}
-
-/// Restores the reader's own lines after something has replaced them. It is in the heading because
-/// the results are rebuilt while they are sampled, and a button among them would lose clicks.
-#[component]
-fn PutBackButton() -> impl IntoView {
-    let page = use_page();
-    let editor = use_editor();
-    let replaced = Memo::new(move |_| {
-        // Subscribes to changes of either run.
-        page.input_changes();
-        editor.own_lines.replaced(&editor.content().text)
-    });
-    let put_back = move |_| {
-        if let Some(text) = replaced.get_untracked() {
-            page.update(|state| _ = editor::set_text(state, &text));
-        }
-    };
-    view! {
-        <div class="contents">
-            <Show when=move || replaced.with(Option::is_some)>
-                <button type="button" class="linkish" on:click=put_back>
-                    "Put my own lines back"
-                </button>
-            </Show>
-        </div>
-    }
+    view! { <h2 class="small" prop:textContent=title /> }
 }
 
 /// The text field, which is transparent. Rows behind it show the text, so that results and error

@@ -94,16 +94,17 @@ fn Number(sliders: Memo<Vec<Slider>>, nth: usize, label: String) -> impl IntoVie
         let error = page.try_update(|state| editor::slide(state, nth, &value).err()).flatten();
         refusal.set(error.unwrap_or_default());
     };
-    // The stops are the values at which the slider can rest. They are kept as long as the value is
-    // one of them, or else the scale would shift under the thumb during a drag.
-    let stops = Memo::new(move |before: Option<&Vec<String>>| {
+    // The stops are the values at which the slider can rest. They lie around the value, so they are
+    // held while the slider is in use, or else the scale would shift under the thumb.
+    let held_stops = State::new(None::<Vec<String>>);
+    let stops = Memo::new(move |_| {
         let value = value();
-        let kept = before.filter(|stops| stops.contains(&value)).cloned();
+        let held = held_stops.get().filter(|stops| stops.contains(&value));
         let offered = |state: &PageState| Some(state.edited_extras()?.slider_values(nth));
-        kept.or_else(|| page.with_untracked(offered)).unwrap_or_default()
+        held.or_else(|| page.with_untracked(offered)).unwrap_or_default()
     });
+    let hold = move || _ = held_stops.set(Some(stops.get_untracked()));
     let name = label.clone();
-    let track = move |stops| view! { <Track label=name.clone() stops value on_move=set /> };
     let id = move || format!("number-{nth}");
     view! {
         <div class="knob">
@@ -117,8 +118,13 @@ fn Number(sliders: Memo<Vec<Slider>>, nth: usize, label: String) -> impl IntoVie
                 prop:value=value
                 on:change=after_typing(set)
             />
-            <div class="track">
-                <Remount on=stops children=track />
+            <div
+                class="track"
+                on:keydown=move |_| hold()
+                on:input=move |_| hold()
+                on:focusout=move |_| _ = held_stops.set(None)
+            >
+                <Track label=name stops value on_move=set />
             </div>
             <p class="wrong" role="alert" prop:textContent=move || refusal.get() />
         </div>
@@ -128,21 +134,20 @@ fn Number(sliders: Memo<Vec<Slider>>, nth: usize, label: String) -> impl IntoVie
 #[component]
 fn Track(
     label: String,
-    stops: Vec<String>,
+    stops: Memo<Vec<String>>,
     value: impl Fn() -> String + 'static,
     on_move: impl Fn(String) + 'static,
 ) -> impl IntoView {
     let input = NodeRef::<html::Input>::new();
-    let stops = StoredValue::new(stops);
     let position = move || {
         let value = value();
-        stops.with_value(|stops| stops.iter().position(|stop| *stop == value).unwrap_or(0))
+        stops.with(|stops| stops.iter().position(|stop| *stop == value).unwrap_or(0))
     };
     let move_to = move |position: usize| {
-        if let Some(stop) = stops.with_value(|stops| stops.get(position).cloned()) {
+        if let Some(stop) = stops.with_untracked(|stops| stops.get(position).cloned()) {
             on_move(stop);
         }
     };
-    bind_word_slider(input, stops.get_value(), position, move_to);
+    bind_word_slider(input, move || stops.get(), position, move_to);
     view! { <input node_ref=input type="range" aria-label=label /> }
 }

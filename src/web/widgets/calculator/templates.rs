@@ -33,7 +33,7 @@ pub fn Templates() -> impl IntoView {
     let choose = move |value| {
         page.commit_setting(index, value);
         if spec.write(value) == EMPTY {
-            page.layout.tab.set(Tab::Text);
+            page.update(|state| state.show_tab(Tab::Text));
         }
     };
 

@@ -9,6 +9,7 @@ use crate::web::state::use_page;
 use explainer::KeyResult;
 use leptos::prelude::*;
 use questions::OverTime;
+use sim::Micros;
 
 /// The chart is computed once the user has changed nothing for this long.
 const REST_MS: u32 = 150;
@@ -44,8 +45,14 @@ pub fn Panel(result: Memo<Option<KeyResult>>) -> impl IntoView {
     let samples = StoredValue::new_local(None);
     let sampling = Sampling { samples, changed: Trigger::new(), timer: Timer::new() };
     let is_busy = Memo::new(move |_| page.percent_computed().is_some());
+    // A run may play on after it has settled. The chart catches up with that at a pause.
+    let last_moment = Memo::new(move |before: Option<&Micros>| {
+        let held = before.copied().filter(|_| page.is_playing());
+        held.unwrap_or_else(|| page.with(|state| state.run().settled_at()))
+    });
     effect(move || {
         page.with_input(|_| ());
+        last_moment.track();
         // Until a heavy change is computed, the chart stays that of the old run, as the picture does.
         if is_busy.get() {
             return;

@@ -45,11 +45,8 @@ pub fn NamedPanel(name: String, mut results: Vec<String>) -> impl IntoView {
         page.update(|state| state.messages.say(&part, &why));
     }
 
-    let charted = Memo::new(move |previous: Option<&Option<Charted>>| {
-        let previous_scale = previous.and_then(Option::as_ref).map(|charted| &charted.scale);
-        let scale =
-            page.with(|state| Scale::of(question, setting, state.extras()?, previous_scale))?;
-        Some(Charted { question, setting, scale })
+    let charted = page.memo(move |state| {
+        Some(Charted { question, setting, scale: Scale::of(question, setting, state.extras()?)? })
     });
     Some(view! { <Panel charted results /> })
 }

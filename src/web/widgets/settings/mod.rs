@@ -112,14 +112,13 @@ pub fn SideChoice() -> impl IntoView {
 #[component]
 pub fn Caveats() -> impl IntoView {
     let page = use_page();
-    // Warnings about the settings with which the topic first opens are left out, since the reader
-    // has not chosen those.
-    let initial = page.with_untracked(|state| {
-        if demonstration::is_first_view(state) { state.run().caveats() } else { Vec::new() }
-    });
     let caveats = page.input_memo(move |state| {
         let mut caveats = state.edited_extras().map(caveats_of).unwrap_or_default();
-        caveats.retain(|caveat| !initial.contains(caveat));
+        // The reader has not chosen the settings with which the topic first opens.
+        if demonstration::has_first_settings(state) {
+            let about_settings = state.run().caveats();
+            caveats.retain(|caveat| !about_settings.contains(caveat));
+        }
         caveats
     });
     view! {

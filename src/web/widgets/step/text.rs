@@ -5,11 +5,12 @@ use super::navigation::{LessonList, Navigation};
 use crate::markup::run_marks::Described;
 use crate::markup::{self, Words, prompts, tag};
 use crate::state::steps::described;
+use crate::state::steps::navigation;
 use crate::state::steps::playing;
 use crate::web::dom::owned::{Timer, effect};
 use crate::web::dom::remount::Remount;
 use crate::web::dom::{browser, frame};
-use crate::web::state::{Dialog, Leaf, Phase, Place, use_page, way_back};
+use crate::web::state::{Dialog, Leaf, Phase, Place, use_page};
 use crate::web::widgets::algorithm::{Algorithm, Extent};
 use crate::web::widgets::alternatives::AlternativesTable;
 use crate::web::widgets::controls;
@@ -216,7 +217,7 @@ fn AlteredNotice(place: Place) -> impl IntoView {
             >
                 "Show the lesson’s run"
             </button>
-            <button type="button" on:click=move |_| way_back::explore_a_copy(page)>
+            <button type="button" on:click=move |_| page.update(navigation::explore_a_copy)>
                 "Explore this run"
             </button>
         </div>

@@ -167,7 +167,8 @@ fn read_parameters<E: Explainer>(
 fn is_read_elsewhere(key: &str) -> bool {
     link::figure::is_key(key)
         || link::is_of_estimate(key)
-        || [Parts::LINK_KEY, link::QUESTION_KEY, pasted::KEY].contains(&key)
+        || link::is_of_explore(key)
+        || [Parts::LINK_KEY, pasted::KEY].contains(&key)
 }
 
 /// A value that is out of range is an error, but still sets the nearest valid one.

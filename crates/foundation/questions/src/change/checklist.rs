@@ -41,7 +41,7 @@ fn section(lines: &mut Vec<String>, heading: &str, content: impl Iterator<Item =
 
 fn sizes(question: &'static Question, run: &dyn Player) -> Vec<String> {
     let size = |setting| {
-        let scale = Scale::of(question, setting, run, None)?;
+        let scale = Scale::of(question, setting, run)?;
         Some(format!("- {}: {}", scale.label, scale.stops[scale.position(run)?].label))
     };
     question.settings.iter().filter_map(size).collect()

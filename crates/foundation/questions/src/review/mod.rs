@@ -208,7 +208,7 @@ impl Review {
 
     fn checked_scale(&mut self, setting: &Setting) -> Option<Scale> {
         let key = setting.key;
-        let scale = Scale::of(self.question, setting, &*self.run, None);
+        let scale = Scale::of(self.question, setting, &*self.run);
         let Some(scale) = scale.filter(|scale| scale.stops.len() > 1) else {
             self.fault(format!("“{key}” is no setting, or has no list of values"));
             return None;
@@ -298,13 +298,13 @@ impl Review {
     /// gives it an effect.
     fn plan(&self, setting: &'static Setting) -> Option<Plan> {
         let plan = |run: &dyn Player| {
-            Plan::new(self.question, setting, Scale::of(self.question, setting, run, None)?, run)
+            Plan::new(self.question, setting, Scale::of(self.question, setting, run)?, run)
         };
         if let Some(found) = plan(&*self.run) {
             return Some(found);
         }
         for other in &self.question.settings {
-            let Some(scale) = Scale::of(self.question, other, &*self.run, None) else { continue };
+            let Some(scale) = Scale::of(self.question, other, &*self.run) else { continue };
             for stop in &scale.stops {
                 let link = scale.applied(stop, &*self.run, self.question.run.clone());
                 let (run, _) = (self.entry.open)(&link);

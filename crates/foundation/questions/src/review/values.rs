@@ -19,7 +19,7 @@ impl Combination {
     }
 
     fn scale(&self, setting: &Setting) -> Option<Scale> {
-        Scale::of(self.visit.question, setting, &*self.visit.run, None)
+        Scale::of(self.visit.question, setting, &*self.visit.run)
     }
 }
 

@@ -205,7 +205,7 @@ impl Figure {
         let mut link = Link { lesson: None, back: None, play: false, ..run.clone() };
         // Drops an earlier figure, the text of a lesson, and the question of the Explore screen.
         link.parts.retain(|(key, _)| {
-            !is_key(key) && key != crate::lesson::own::KEY && key != link::QUESTION_KEY
+            !is_key(key) && key != crate::lesson::own::KEY && !link::is_of_explore(key)
         });
 
         let mut add = |key: &str, value: &str| link.parts.push((key.into(), on_one_line(value)));

@@ -25,20 +25,25 @@ const IMPLIED: [(&str, &str, &str); 5] = [
 /// Parses a URL fragment that comes from a user. A handwritten one becomes the link that the app
 /// would write for it today. `corrections` gives their number for a topic's slug.
 pub fn read(fragment: &str, corrections: fn(&str) -> usize) -> (Link, Vec<Complaint>) {
-    let (mut link, complaints) = link::parse(fragment);
+    let (link, complaints) = link::parse(fragment);
     let query = fragment.split_once('?').map_or("", |(_, query)| query);
     // The first release wrote `#/latency` for the default run, without a version.
     if !is_handwritten(query) || !has_own_run(&link) {
         return (link, complaints);
     }
 
+    let corrections = corrections(&link.slug);
+    (revision::stamped(with_numbers_of_today(link), corrections), complaints)
+}
+
+/// Adds today's value for a setting whose default is out of date, unless the link states one.
+pub fn with_numbers_of_today(mut link: Link) -> Link {
     if let Some((key, value)) = setting_of(&link.slug, &TODAY)
         && link.parts.iter().all(|(stated, _)| *stated != key)
     {
         link.parts.insert(0, (key, value));
     }
-    let corrections = corrections(&link.slug);
-    (revision::stamped(link, corrections), complaints)
+    link
 }
 
 /// Whether the parameters of a link have neither a version nor a revision.
@@ -58,8 +63,12 @@ pub fn with_implied_setting(link: &Link) -> Option<Link> {
 /// an estimate.
 fn has_own_run(link: &Link) -> bool {
     let mut run = link.clone();
-    let pointers = [link::QUESTION_KEY, link::FIND_KEY, own::KEY];
-    run.parts.retain(|(key, _)| !pointers.contains(&key.as_str()) && !link::is_of_estimate(key));
+    let is_pointer = |key: &str| {
+        [link::FIND_KEY, own::KEY].contains(&key)
+            || link::is_of_explore(key)
+            || link::is_of_estimate(key)
+    };
+    run.parts.retain(|(key, _)| !is_pointer(key));
 
     let compares_or_follows = link.versus.is_some() || link.follow.is_some();
     names_run(&run) || (compares_or_follows && link.lesson.is_none())

@@ -17,6 +17,7 @@
 
 use super::{SheetNumber, Stops};
 use draw::scene::Scene;
+use explainer::player::Stop;
 use explainer::{ActionButton, Entry, Kind, PlainPlayer, Player, SettingSpec};
 use link::Link;
 use sim::Micros;
@@ -273,11 +274,27 @@ pub struct Attempt {
     pub until: Micros,
     /// Whether the changes are those of the step's guess, and not the reader's own.
     pub is_guess: bool,
+    /// What each of the reader's actions has replaced, for Undo. The latest is last.
+    pub presses: Vec<Press>,
+}
+
+/// How a step was before the reader pressed one of its buttons.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Press {
+    pub actions: Vec<(Micros, String)>,
+    pub until: Micros,
+    pub shown_at: Micros,
+    pub shown_stop: Option<Stop>,
 }
 
 impl Attempt {
     pub fn new(link: Link, until: Micros) -> Attempt {
-        Attempt { until: until.max(link.at.unwrap_or(0)), link, is_guess: false }
+        Attempt {
+            until: until.max(link.at.unwrap_or(0)),
+            link,
+            is_guess: false,
+            presses: Vec::new(),
+        }
     }
 
     /// Gives the link's parameter `key`, such as a setting, a new value.

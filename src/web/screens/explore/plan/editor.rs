@@ -8,12 +8,13 @@ use crate::web::dom::owned::effect;
 use crate::web::dom::remount::Remount;
 use crate::web::state::{PageState, use_page};
 use crate::web::widgets::question_chart::with_bold_spans;
+use crate::web::widgets::top_bar::close_when_done;
 use explainer::rehearsal::{Offer, Rehearsal, Step};
-use leptos::ev;
 use leptos::prelude::*;
+use leptos::{ev, html};
 use questions::change::{self, Edit, Order};
 
-const ADD: &str = ".plan-tools select";
+const ADD: &str = ".plan-tools summary";
 
 #[component]
 pub fn PlanEditor() -> impl IntoView {
@@ -181,15 +182,15 @@ fn Tools(
 ) -> impl IntoView {
     let page = use_page();
     let offers = part(rehearsal, |it| it.offers.clone());
-    let options = |offers: Vec<Offer>| {
-        let option = |Offer { action, label }| view! { <option value=action>{label}</option> };
-        offers.into_iter().map(option).collect_view()
+    let buttons = move |offers: Vec<Offer>| {
+        let button = |Offer { action, label }| {
+            let add = move |_| edit(Edit::Add(action.clone()), String::new());
+            view! { <button type="button" on:click=add>{label}</button> }
+        };
+        offers.into_iter().map(button).collect_view()
     };
-    let add = move |event: ev::Event| {
-        let action = event_target_value(&event);
-        event_target::<web_sys::HtmlSelectElement>(&event).set_value("");
-        edit(Edit::Add(action), String::new());
-    };
+    let menu = NodeRef::<html::Details>::new();
+    close_when_done(menu);
 
     // The number of the latest step at this moment, if there is anything to take back.
     let rolled_back_from = Memo::new(move |_| {
@@ -210,10 +211,10 @@ fn Tools(
     };
     view! {
         <div class="plan-tools">
-            <select aria-label="Add a step" on:change=add>
-                <option value="" selected hidden>"+ Add a step"</option>
-                <Remount on=offers children=options />
-            </select>
+            <details class="menu" node_ref=menu>
+                <summary>"+ Add a step"</summary>
+                <div class="menu-list"><Remount on=offers children=buttons /></div>
+            </details>
             <button
                 type="button"
                 aria-disabled=move || rolled_back_from.with(Option::is_none).to_string()
