@@ -6,17 +6,9 @@ use crate::learning::writing::Writing;
 
 /// How to take back a command.
 pub(super) enum Undo {
-    Rename {
-        before: Item,
-        new_title: String,
-    },
+    Rename { before: Item, new_title: String },
     RemoveCopy(Item),
-    Restore {
-        item: Item,
-        versions: Vec<Item>,
-        /// The store's `latest_beginning` of homework at the time of the deletion.
-        beginning: Option<String>,
-    },
+    Restore { item: Item, versions: Vec<Item> },
 }
 
 /// A lecture's title is a part of its Markdown.
@@ -53,17 +45,15 @@ impl Store {
         self.merge_waiting();
         let Some(item) = self.get(id) else { return };
         let versions = self.take_versions(id);
-        self.undo.push(Undo::Restore { item, versions, beginning: self.latest_beginning() });
+        // The next student at this computer must not bring answers back.
+        if id.kind != Kind::Homework {
+            self.undo.push(Undo::Restore { item, versions });
+        }
         self.remove(id);
     }
 
     pub fn can_undo(&self) -> bool {
-        self.undo.last().is_some_and(|undo| match undo {
-            Undo::Restore { item, beginning, .. } if item.id.kind == Kind::Homework => {
-                *beginning == self.latest_beginning()
-            }
-            Undo::Restore { .. } | Undo::RemoveCopy(_) | Undo::Rename { .. } => true,
-        })
+        !self.undo.is_empty()
     }
 
     /// Makes this tab's commands final.
@@ -73,11 +63,8 @@ impl Store {
 
     /// Takes back this tab's latest command, and returns a message that says what has happened.
     pub fn undo(&mut self) -> Option<String> {
-        if !self.can_undo() {
-            return None;
-        }
         Some(match self.undo.pop()? {
-            Undo::Restore { item, versions, .. } => {
+            Undo::Restore { item, versions } => {
                 for version in versions.iter().rev() {
                     self.keep_version(version);
                 }

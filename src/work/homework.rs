@@ -1,18 +1,15 @@
 //! Homework in the store. Each student has an item for each homework, whose body is their hand-in.
 //!
 //! Several students may share a computer. So homework is in no backup, has no earlier versions, and
-//! its deletion becomes final when the next student begins. Where other pages can read the storage,
-//! it is sealed, and the store has it only once the page has seen the homework's link.
+//! its deletion is final. Other pages may read the storage, so it is sealed, and the store has it
+//! only once the page has seen the homework's link.
 
 use super::store::{ids_in, key_of};
-use super::{Id, Item, Kind, Readers, Store};
+use super::{Id, Item, Kind, Store};
 use crate::exam::hand_in::HandIn;
 use crate::exam::name::Name;
 use crate::exam::seal::{Seal, is_sealed};
 use link::Link;
-
-/// Its value is the time at which a student last began, in any tab.
-const BEGUN_KEY: &str = "moving-parts.open.1.homework";
 
 /// `code` identifies the homework.
 pub fn id_of(code: &str, name: &Name) -> Id {
@@ -37,18 +34,6 @@ impl Store {
             (hand_in.code() == code).then_some((hand_in.name, item))
         };
         self.all_of(Kind::Homework).into_iter().filter_map(student).collect()
-    }
-
-    /// Records that a student has said who they are. No tab can undo an earlier removal of answers
-    /// after that.
-    pub fn begin_homework(&mut self) {
-        self.forget_undo();
-        self.shared.set(BEGUN_KEY, &(self.now)().to_string());
-    }
-
-    /// Changes with each `begin_homework`.
-    pub(super) fn latest_beginning(&self) -> Option<String> {
-        self.shared.get(BEGUN_KEY)
     }
 
     /// Makes the sealed answers to the homework with this link readable.
@@ -76,7 +61,7 @@ impl Store {
 
     /// The value under which to store `text`, which contains `item`.
     pub(super) fn sealed_if_private(&self, item: &Item, text: String) -> Option<String> {
-        if item.id.kind == Kind::Homework && self.readers == Readers::AllLocalFiles {
+        if item.id.kind == Kind::Homework {
             Seal::of(&link_of(item)).close(&text)
         } else {
             Some(text)
@@ -92,13 +77,11 @@ impl Store {
         }
     }
 
-    /// Seals the answers that release 2.0.0 has stored in the clear.
+    /// Seals the answers that releases up to 3.0.0 have stored in the clear.
     pub(super) fn seal_open_homework(&mut self) {
-        if self.readers == Readers::AllLocalFiles {
-            for item in self.all_of(Kind::Homework) {
-                self.unlock_for(&item);
-                self.put(item);
-            }
+        for item in self.all_of(Kind::Homework) {
+            self.unlock_for(&item);
+            self.put(item);
         }
     }
 }

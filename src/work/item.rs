@@ -147,6 +147,27 @@ impl Item {
         self.body.lines().nth(1).filter(|line| line.starts_with("#/"))
     }
 
+    /// What the user has written, for them to read and for the store to compare: a sheet's lines, and
+    /// not the link that holds them.
+    pub fn content(&self) -> String {
+        let Some(fragment) = self.fragment().filter(|_| self.id.kind != Kind::Lecture) else {
+            return self.body.clone();
+        };
+        let (link, _) = link::parse(fragment);
+        let mut lines = Vec::new();
+        for mut parts in [link.parts, link.versus.unwrap_or_default()] {
+            parts.retain(|(key, _)| !link::is_of_explore(key) && key != explainer::revision::KEY);
+            if matches!(self.id.kind, Kind::Sheet | Kind::Design) {
+                // The other parameters are settings, whose values are single words.
+                lines.extend(parts.into_iter().map(|(_, text)| text).max_by_key(String::len));
+            } else {
+                lines.extend(parts.iter().map(|(key, value)| format!("{key}={value}")));
+            }
+        }
+        lines.extend(link.actions.into_iter().map(|(_, action)| action));
+        lines.join("\n")
+    }
+
     pub(super) fn write(&self) -> String {
         format!(
             "{HEAD}{} saved={} in-file=0 other-version={} name={}\n{}",
@@ -169,6 +190,29 @@ impl Item {
             name: link::decode(name.strip_prefix("name=")?),
             body: body.into(),
         })
+    }
+}
+
+/// The item's title among `all`. If others of its kind have the same one, it gets a line that they
+/// lack, or else a number in the order in which the items were begun.
+pub fn distinct_title(item: &Item, all: &[Item]) -> String {
+    let title = item.title();
+    let is_namesake = |other: &&Item| {
+        other.id.kind == item.id.kind && other.id != item.id && other.title() == title
+    };
+    let namesakes: Vec<_> = all.iter().filter(is_namesake).collect();
+    if namesakes.is_empty() {
+        return title;
+    }
+    let others: Vec<_> = namesakes.iter().map(|other| other.content()).collect();
+    let is_own = |line: &&str| others.iter().all(|other| other.lines().all(|it| it != *line));
+    // Homework may be another student's, so nothing of it is shown.
+    let content = if item.id.kind == Kind::Homework { String::new() } else { item.content() };
+    let earlier = namesakes.iter().filter(|other| other.id < item.id).count();
+    match content.lines().filter(is_own).map(str::trim).find(|line| !line.is_empty()) {
+        Some(line) => format!("{title} ({})", shortened(line, MOST_TITLE_LETTERS / 2)),
+        None if earlier == 0 => title,
+        None => format!("{title} ({})", earlier + 1),
     }
 }
 

@@ -22,11 +22,11 @@ mod open_items;
 pub mod opening;
 mod store;
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;
 mod versions;
 
-pub use item::{Id, Item, Kind, linked_body};
-pub use store::{Readers, Storage, Store};
+pub use item::{Id, Item, Kind, distinct_title, linked_body};
+pub use store::{Storage, Store};
 
 /// The name of the page “My work” in links.
 pub const SLUG: &str = crate::markup::address::MY_WORK;

@@ -19,14 +19,6 @@ pub trait Storage {
     fn remove(&self, key: &str);
 }
 
-/// Which pages can read the storage.
-#[derive(Clone, Copy, PartialEq)]
-pub enum Readers {
-    OurSite,
-    /// Homework is sealed then.
-    AllLocalFiles,
-}
-
 /// This tab's version of an item, which is not in the shared storage yet.
 struct Waiting {
     item: Item,
@@ -56,7 +48,6 @@ pub struct Store {
     /// Ends with the tab. It has a copy of what `shared` has refused, so that a reload loses
     /// nothing.
     pub(super) tab: Box<dyn Storage>,
-    pub(super) readers: Readers,
     /// The keys of the homeworks whose links this page has seen.
     pub(super) seals: BTreeSet<Seal>,
     /// Milliseconds since 1970.
@@ -66,8 +57,6 @@ pub struct Store {
     not_downloaded: BTreeSet<Id>,
     /// The items that this tab has deleted.
     pub(super) deleted: BTreeSet<Id>,
-    /// Whether the next edit is a paste or an import.
-    pub(super) expects_replacement: bool,
     /// The latest is last.
     pub(super) undo: Vec<Undo>,
 }
@@ -86,22 +75,15 @@ fn digest_of(item: Option<&Item>) -> u64 {
 
 impl Store {
     /// Also takes over what earlier releases have stored.
-    pub fn open(
-        shared: Box<dyn Storage>,
-        tab: Box<dyn Storage>,
-        readers: Readers,
-        now: fn() -> u64,
-    ) -> Store {
+    pub fn open(shared: Box<dyn Storage>, tab: Box<dyn Storage>, now: fn() -> u64) -> Store {
         let mut store = Store {
             shared,
             tab,
-            readers,
             seals: BTreeSet::new(),
             now,
             waiting: BTreeMap::new(),
             not_downloaded: BTreeSet::new(),
             deleted: BTreeSet::new(),
-            expects_replacement: false,
             undo: Vec::new(),
         };
         store.resume_waiting();
@@ -174,7 +156,7 @@ impl Store {
         }
         self.not_downloaded.insert(id);
         let Some(theirs) = self.get(id) else { return self.put(Item::new(id, body, (self.now)())) };
-        self.keep_version_before_edit(&theirs, base, body);
+        self.keep_version_before_edit(&theirs, body);
         let mine = Item { body: body.into(), ..self.touched(theirs.clone()) };
         let merged = self.merged(Some(base), mine, theirs);
         self.put(merged);
@@ -278,7 +260,7 @@ impl Store {
     fn write_shared(&self, item: &Item) -> bool {
         let Some(value) = self.sealed_if_private(item, item.write()) else { return false };
         while !self.shared.set(&key_of(item.id), &value) {
-            if !self.evict_oldest_version() {
+            if !self.evict_version() {
                 return false;
             }
         }

@@ -3,11 +3,11 @@
 
 use crate::exam::hand_in::HandIn;
 use crate::learning::{course, writing};
+use crate::state::explore::sizing::choice::is_pick;
 use crate::web::dom::{browser, notice};
 use crate::web::state::arrival::{self, Arrival, open_anew};
 use crate::web::state::work::{change_work, save_backup, with_work, with_work_untracked};
-use crate::work::{Id, Item, Kind, Store, figure};
-use leptos::ev;
+use crate::work::{Id, Item, Kind, Store, distinct_title, figure};
 use leptos::prelude::*;
 use link::Link;
 use practice::url::HOMEWORK;
@@ -27,7 +27,9 @@ pub fn open(id: Id) {
         Kind::Sheet | Kind::Design | Kind::Interview | Kind::Plan => {
             // The question from which the user has started would open on its chart, not on their text.
             let (mut link, _) = link::parse(fragment);
-            link.parts.retain(|(key, _)| key != link::QUESTION_KEY || id.kind == Kind::Plan);
+            if id.kind != Kind::Plan {
+                link.parts.retain(|(key, _)| !link::is_of_explore(key) || is_pick(key));
+            }
             with_work_untracked(|store| store.set_open_in(&link.slug, Some(id)));
             arrival::open_long(&link.slug, &link::write(&link));
         }
@@ -51,20 +53,48 @@ pub fn date_of(item: &Item) -> Option<String> {
     item.has_date().then(|| date.to_locale_string("en-GB", &style).into())
 }
 
-/// A click handler that ignores the second half of a double click, which would hit whatever has
-/// moved under the pointer.
-pub fn once_per_double_click(run: impl Fn() + 'static) -> impl Fn(ev::MouseEvent) {
-    move |event| {
-        if event.detail() <= 1 {
-            run();
-        }
-    }
-}
-
+/// Homework asks first, since its removal is final. All else offers Undo.
 pub fn delete(id: Id) {
     let Some(item) = with_work_untracked(|store| store.get(id)) else { return };
+    if id.kind == Kind::Homework {
+        return ask_to_remove_answers(&item);
+    }
+    let title = with_work_untracked(|store| distinct_title(&item, &store.all_of(id.kind)));
     change_work(|store| store.delete(id));
-    offer_undo(format!("Deleted “{}”.", item.title()));
+    offer_undo(format!("Deleted “{title}”."));
+}
+
+fn ask_to_remove_answers(homework: &Item) {
+    let id = homework.id;
+    let name = HandIn::read(&homework.body).unwrap_or_default().name;
+    let question = format!(
+        "Remove the answers of {} from this computer? This cannot be undone. Only a file saved with \
+         “Save the file to hand in” brings them back.",
+        name.as_str()
+    );
+    // Replacing the notice drops its click handlers, so that waits until they have returned.
+    let remove = move |_| {
+        change_work(|store| store.delete(id));
+        browser::after_ms(0, || notice::mention("The answers are removed from this computer."));
+    };
+    notice::mount(move || {
+        view! {
+            <div class="announced removal" role="alertdialog" aria-label="Remove the answers?">
+                <div class="note">
+                    <p id="removal-question">{question}</p>
+                    <button
+                        type="button"
+                        aria-describedby="removal-question"
+                        on:click=|_| browser::after_ms(0, notice::dismiss)
+                    >
+                        "Keep them"
+                    </button>
+                    <button type="button" on:click=remove>"Remove them"</button>
+                </div>
+            </div>
+        }
+    });
+    browser::after_ms(0, || browser::focus(".removal button"));
 }
 
 /// Says what a command has done. The notice takes the focus, because the pressed button may be
@@ -72,8 +102,9 @@ pub fn delete(id: Id) {
 pub fn offer_undo(message: String) {
     let cannot_undo = || !with_work(Store::can_undo);
     // Replacing the notice drops its click handlers, so that waits until they have returned.
-    let undo = || browser::after_ms(0, || offer_undo(change_work(Store::undo).unwrap_or_default()));
-    let dismiss = || {
+    let undo =
+        |_| browser::after_ms(0, || offer_undo(change_work(Store::undo).unwrap_or_default()));
+    let dismiss = |_| {
         change_work(Store::forget_undo);
         browser::after_ms(0, notice::dismiss);
     };
@@ -82,10 +113,8 @@ pub fn offer_undo(message: String) {
             <div class="announced done undoable" role="status">
                 <div class="note">
                     <p>{message}</p>
-                    <button type="button" hidden=cannot_undo on:click=once_per_double_click(undo)>
-                        "Undo"
-                    </button>
-                    <button type="button" on:click=once_per_double_click(dismiss)>"Dismiss"</button>
+                    <button type="button" hidden=cannot_undo on:click=undo>"Undo"</button>
+                    <button type="button" on:click=dismiss>"Dismiss"</button>
                 </div>
             </div>
         }

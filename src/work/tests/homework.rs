@@ -9,15 +9,10 @@ fn everything_in(storages: [&Memory; 2]) -> String {
 }
 
 #[test]
-fn a_removal_cannot_be_undone_once_a_student_has_begun_in_any_tab() {
-    let browser = Memory::default();
-    let mut store = browser.new_tab();
+fn a_removal_cannot_be_undone() {
+    let mut store = Memory::default().new_tab();
     let (id, _) = store.add(item_of(&with_answers([Some(1.0), None])));
     store.delete(id);
-    assert!(store.undo().is_some() && store.get(id).is_some());
-
-    store.delete(id);
-    browser.new_tab().begin_homework();
     assert!(!store.can_undo() && store.undo().is_none() && store.get(id).is_none());
 }
 
@@ -26,18 +21,17 @@ fn answers_are_in_no_backup_and_in_no_earlier_version() {
     let mut store = Memory::default().new_tab();
     let item = item_of(&with_answers([Some(1.0), None]));
     store.add(item.clone());
-    store.expect_replacement();
     save(&mut store, item.id, &item.body, &with_answers([Some(2.0), None]).write());
     assert!(!store.backup().contains("Student 7") && store.versions().is_empty());
 }
 
 #[test]
-fn other_local_files_cannot_read_answers_and_the_link_unlocks_them() {
+fn other_pages_cannot_read_answers_and_the_link_unlocks_them() {
     let hand_in = with_answers([Some(70707.0), None]);
     let item = item_of(&hand_in);
     for is_full in [false, true] {
         let (browser, tab) = (Memory::default(), Memory::default());
-        let mut store = browser.tab_for(Readers::AllLocalFiles, &tab);
+        let mut store = browser.tab(&tab);
         if is_full {
             browser.fill_up();
         }
@@ -48,7 +42,7 @@ fn other_local_files_cannot_read_answers_and_the_link_unlocks_them() {
             assert!(!stored.contains(secret), "{stored}");
         }
 
-        let mut reloaded = browser.tab_for(Readers::AllLocalFiles, &tab);
+        let mut reloaded = browser.tab(&tab);
         reloaded.unlock(&link::Link { seed: Some(1), ..hand_in.homework.clone() });
         assert_eq!((reloaded.all().len(), reloaded.locked_count()), (0, usize::from(!is_full)));
         reloaded.unlock(&hand_in.homework);
@@ -60,29 +54,29 @@ fn other_local_files_cannot_read_answers_and_the_link_unlocks_them() {
 fn a_students_file_is_merged_with_their_locked_answers() {
     let browser = Memory::default();
     for answers in [[Some(1.0), None], [None, Some(5.0)]] {
-        let mut store = browser.tab_for(Readers::AllLocalFiles, &Memory::default());
+        let mut store = browser.tab(&Memory::default());
         store.add(item_of(&with_answers(answers)));
         store.flush();
     }
     let both = with_answers([Some(1.0), Some(5.0)]);
-    let mut store = browser.tab_for(Readers::AllLocalFiles, &Memory::default());
+    let mut store = browser.tab(&Memory::default());
     store.unlock(&both.homework);
     assert_eq!(store.body(item_of(&both).id), both.write());
 }
 
 #[test]
-fn answers_from_2_0_0_are_sealed_and_the_sample_opens() {
+fn answers_stored_in_the_clear_are_sealed_and_the_sample_opens() {
     const SEALED: &str = include_str!("../../../tests/samples/sealed-format-1.txt");
     let hand_in = HandIn::read(HAND_IN).unwrap();
     let item = item_of(&hand_in);
     let key = format!("moving-parts.work.1.{}", item.id);
     let browser = Memory::default();
     browser.set(&key, &item.write().replace("in-file=0", "in-file=1"));
-    let first_visit = browser.tab_for(Readers::AllLocalFiles, &Memory::default());
+    let first_visit = browser.tab(&Memory::default());
     assert_eq!(first_visit.body(item.id), item.body);
     assert_eq!(browser.get(&key).unwrap(), SEALED.trim_end());
 
-    let mut later = browser.tab_for(Readers::AllLocalFiles, &Memory::default());
+    let mut later = browser.tab(&Memory::default());
     later.unlock(&hand_in.homework);
     assert_eq!(later.all(), [item]);
 }

@@ -8,7 +8,7 @@ mod versions;
 
 use super::homework::item_of;
 use super::lecture::OpenLecture;
-use super::{Id, Item, Kind, Readers, Storage, Store, backup, figure};
+use super::{Id, Item, Kind, Storage, Store, backup, figure};
 use crate::exam::hand_in::HandIn;
 use crate::learning::writing::Writing;
 use practice::Answer;
@@ -21,7 +21,7 @@ const HAND_IN: &str = include_str!("../../../tests/samples/hand-in-format-1.txt"
 
 /// A clone is the same storage, as another tab or the page after a reload sees it.
 #[derive(Clone, Default)]
-struct Memory {
+pub struct Memory {
     entries: Rc<RefCell<BTreeMap<String, String>>>,
     most_bytes: Rc<Cell<Option<usize>>>,
 }
@@ -41,17 +41,13 @@ impl Memory {
         self.most_bytes.set(None);
     }
 
-    fn new_tab(&self) -> Store {
+    pub fn new_tab(&self) -> Store {
         self.tab(&Memory::default())
     }
 
     /// The store of a tab that has this storage of its own.
     fn tab(&self, own: &Memory) -> Store {
-        self.tab_for(Readers::OurSite, own)
-    }
-
-    fn tab_for(&self, readers: Readers, own: &Memory) -> Store {
-        let mut store = Store::open(Box::new(self.clone()), Box::new(own.clone()), readers, tick);
+        let mut store = Store::open(Box::new(self.clone()), Box::new(own.clone()), tick);
         store.flush();
         store
     }
@@ -126,6 +122,7 @@ fn answers_from_two_tabs_are_merged_and_two_answers_to_one_question_are_both_kep
     let (mut one, mut other) = (browser.new_tab(), browser.new_tab());
     let blank = item_of(&with_answers([None, None]));
     one.add(blank.clone());
+    other.unlock_for(&blank);
     save(&mut one, blank.id, &blank.body, &with_answers([Some(1.0), None]).write());
     save(&mut other, blank.id, &blank.body, &with_answers([None, Some(5.0)]).write());
     let bodies = |store: &Store| store.all().into_iter().map(|item| item.body).collect::<Vec<_>>();

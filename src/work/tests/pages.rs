@@ -132,7 +132,6 @@ fn a_sheet_that_is_pasted_over_one_with_the_same_names_keeps_that_as_a_version()
         "users = 5
 storage = 3 TB",
     );
-    store.expect_replacement();
     page.set_text(
         &mut store,
         "users = 7
@@ -184,6 +183,21 @@ fn a_challenge_is_listed_as_passed_once_its_verdict_is_known() {
     assert!(passes_challenge(&page.state));
     page.work.note_passed(&page.state, &mut store);
     assert_eq!(titles(&store), ["One busy server: passed"]);
+
+    page.set_text(&mut store, &page.text().replace("machines=2", "machines=1"));
+    assert_eq!(titles(&store), ["One busy server: passed earlier"]);
+}
+
+#[test]
+fn a_stored_sheet_that_is_pasted_into_a_new_one_stays_as_it_is() {
+    let mut store = Memory::default().new_tab();
+    let new_sheet = link::write(&blank("capacity", "sheet"));
+    Page::open(&new_sheet, &store).set_text(&mut store, "users = 5");
+    let mut page = Page::open(&new_sheet, &store);
+    for text in ["users = 5", "users = 6"] {
+        page.set_text(&mut store, text);
+    }
+    assert_eq!(titles(&store), ["users = 6", "users = 5"]);
 }
 
 #[test]
@@ -209,7 +223,7 @@ fn a_challenge_offers_its_own_design_and_an_interview_is_kept() {
     let mut interview = Page::open("#/interview?record=2&problem=chat", &store);
     interview.add_line(&mut store, "writes = 500/s");
     assert_eq!(Page::offered_on("#/interview", &browser).text(), interview.text());
-    assert_eq!(titles(&store), ["Chat", "My design", "One busy server"]);
+    assert_eq!(titles(&store), ["Chat", "users, balancer, app, cache, db", "One busy server"]);
 }
 
 #[test]

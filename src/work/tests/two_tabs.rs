@@ -42,7 +42,8 @@ struct Tab {
 
 impl Tab {
     fn open(browser: &Memory, own_storage: Memory, fragments: [String; 3]) -> Tab {
-        let store = browser.tab(&own_storage);
+        let mut store = browser.tab(&own_storage);
+        store.unlock(&with_answers([None, None]).homework);
         let mut tab = Tab {
             own_storage,
             lecture: OpenLecture::load(&store),
@@ -156,13 +157,13 @@ impl Tab {
     /// Replaces the whole of a sheet, a design or the lecture.
     fn paste(&mut self, mark: &str, random: &mut Stream) {
         self.made.insert(mark.into());
-        self.store.expect_replacement();
         match random.below(3) {
-            0 => self.pages[0].set_text(&mut self.store, &format!("users = 5\n# {mark}")),
+            0 => self.pages[0].set_text(&mut self.store, &format!("# {mark}\nusers = 5\n# {mark}")),
             1 => {
                 let nothing =
                     Page::open(&link::write(&blank("design", "design")), &self.store).text();
-                self.pages[1].set_text(&mut self.store, &format!("{nothing}\n# {mark}"));
+                self.pages[1]
+                    .set_text(&mut self.store, &format!("{nothing}\n# {mark} and again {mark}"));
             }
             _ => {
                 let text = week(mark.parse().unwrap());
@@ -176,7 +177,8 @@ impl Tab {
     fn download_in_vain(&mut self, browser: &Memory) {
         self.store.note_download(backup::has);
         self.store.flush();
-        let stored = browser.new_tab();
+        let mut stored = browser.new_tab();
+        stored.unlock(&self.homework.homework);
         let is_only_here =
             |item: &Item| item.id != Id::PROGRESS && stored.get(item.id).as_ref() != Some(item);
         assert!(self.store.has_unstored_work() || !self.store.all().iter().any(is_only_here));
@@ -265,7 +267,9 @@ fn two_tabs_lose_no_edit() {
                     *tab = Tab::open(&browser, tab.own_storage.clone(), tab.fragments());
                 }
                 16 => {
-                    let all = tab.store.all();
+                    // The removal of homework is final, so the end could not find its marks.
+                    let mut all = tab.store.all();
+                    all.retain(|item| item.id.kind != Kind::Homework);
                     tab.store.delete(all[random.below(all.len() as u32) as usize].id);
                 }
                 17 => tab.undo_deletions(),
@@ -294,7 +298,9 @@ fn two_tabs_lose_no_edit() {
         let mut elsewhere = Memory::default().new_tab();
         open_file(&mut elsewhere, &browser.new_tab().backup());
         let mut kept = elsewhere.all();
-        kept.extend(browser.new_tab().all_of(Kind::Homework));
+        let mut student = browser.new_tab();
+        student.unlock(&tabs[0].homework.homework);
+        kept.extend(student.all_of(Kind::Homework));
         kept.extend(tabs.iter().flat_map(|tab| tab.store.versions()));
         let lost = &expected - &kept.iter().flat_map(|item| marks_in(&item.body)).collect();
         assert!(lost.is_empty(), "seed {seed} loses {lost:?}");

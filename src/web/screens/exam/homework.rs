@@ -14,8 +14,8 @@ use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use crate::web::state::work::{change_work, with_work};
 use crate::web::widgets::exercise::{HomeworkCard, Question};
-use crate::web::widgets::work::{date_of, delete, once_per_double_click};
-use crate::work::{Item, Store, homework};
+use crate::web::widgets::work::{date_of, delete};
+use crate::work::{Item, homework};
 use leptos::prelude::*;
 use leptos::{ev, html};
 use std::sync::Arc;
@@ -29,9 +29,8 @@ const BEFORE_LEAVING: &str = "Do others use this computer? Check that you have t
 /// `None` until the student has said who they are.
 type Present = State<Option<Student>>;
 
-/// Also ends the offer to undo a removal, which would bring back the last student's answers.
+/// Also takes away any notice, which is about the last student.
 fn begin_as(student: Student, present: Present) {
-    change_work(Store::begin_homework);
     notice::dismiss();
     present.set(Some(student));
 }
@@ -87,7 +86,7 @@ fn KnownStudents(code: String, present: Present) -> impl IntoView {
                     type="button"
                     class="linkish"
                     aria-label=label
-                    on:click=once_per_double_click(move || delete(id))
+                    on:click=move |_| delete(id)
                 >
                     "Remove"
                 </button>
@@ -278,7 +277,7 @@ fn HandInCard(#[prop(into)] title: String, work: Work) -> impl IntoView {
                 <button
                     type="button"
                     class:primary=move || work.is_handed_in()
-                    on:click=once_per_double_click(move || delete(work.id))
+                    on:click=move |_| delete(work.id)
                 >
                     "Remove my answers from this computer"
                 </button>

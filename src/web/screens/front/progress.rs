@@ -11,7 +11,7 @@ use crate::web::state::way_back::{self, WayBack};
 use crate::web::state::work::Durability;
 use crate::web::tools::authoring::dropping::FileButton;
 use crate::web::widgets::courses::lesson_href;
-use crate::web::widgets::work::{BackupButton, delete, once_per_double_click};
+use crate::web::widgets::work::{BackupButton, delete};
 use crate::work::Id;
 use explainer::words::count;
 use leptos::prelude::*;
@@ -193,6 +193,6 @@ pub fn StoredProgress() -> impl IntoView {
 fn SaveOrErase() -> impl IntoView {
     view! {
         <BackupButton />
-        <button type="button" on:click=once_per_double_click(|| delete(Id::PROGRESS))>"Erase"</button>
+        <button type="button" on:click=|_| delete(Id::PROGRESS)>"Erase"</button>
     }
 }

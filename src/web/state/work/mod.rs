@@ -8,7 +8,7 @@ use crate::web::dom::signal::{State, Trigger};
 use crate::web::dom::storage::{self, Store as BrowserStore};
 use crate::web::dom::visit::use_visit;
 use crate::web::dom::{browser, download, frame, lock, notice};
-use crate::work::{Item, Kind, Readers, Storage, Store, backup};
+use crate::work::{Item, Kind, Storage, Store, backup};
 use leptos::ev;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
@@ -50,8 +50,6 @@ impl Default for Connection {
         if !frame::embedded() {
             // Another tab's change may also have made room for what this one could not store.
             listen(&window(), ev::storage, |_| change_work(|_| ()));
-            listen(&window(), ev::paste, |_| expect_replacement());
-            listen(&window(), ev::drop, |_| expect_replacement());
             listen(&window(), ev::pagehide, |_| _ = flush_now());
             listen(&window(), ev::Custom::new("beforeunload"), ask_before_leaving);
             storage::if_persistent(note_persistence);
@@ -59,12 +57,10 @@ impl Default for Connection {
             // Opening the store may change items.
             browser::after_ms(0, flush_soon);
         }
-        let readers = if is_local_file() { Readers::AllLocalFiles } else { Readers::OurSite };
         Connection {
             store: Store::open(
                 Box::new(BrowserStore::Lasting),
                 Box::new(BrowserStore::Tab),
-                readers,
                 now_ms,
             ),
             changed: Trigger::new(),
@@ -95,11 +91,6 @@ pub fn change_work<T>(change: impl FnOnce(&mut Store) -> T) -> T {
     connection.read_value().changed.notify();
     flush_soon();
     result
-}
-
-/// Keeps the version that the next edit replaces, because that edit is a paste or an import.
-pub fn expect_replacement() {
-    use_visit::<Connection>().write_value().store.expect_replacement();
 }
 
 fn flush_soon() {

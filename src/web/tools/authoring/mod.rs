@@ -87,7 +87,7 @@ pub fn LectureScreen() -> impl IntoView {
 #[component]
 pub fn WritingPanel() -> impl IntoView {
     let page = use_page();
-    let is_open = Memo::new(move |_| page.layout.tab.get() == Tab::Writing);
+    let is_open = Memo::new(move |_| page.tab() == Tab::Writing);
     let editor = || {
         view! {
             <div class="contents">

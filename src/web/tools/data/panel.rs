@@ -17,7 +17,6 @@ use crate::web::dom::owned::Timer;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::site::Thumbnail;
 use crate::web::state::use_page;
-use crate::web::state::work::expect_replacement;
 use explainer::Import;
 use gloo_timers::future::TimeoutFuture;
 use leptos::html;
@@ -199,7 +198,6 @@ fn ToSimulator(importer: Importer, is_configuration: bool) -> impl IntoView {
             TimeoutFuture::new(PAINT_MS).await;
             page.layout.dialog.set(None);
             page.layout.breaking.set(false);
-            expect_replacement();
             page.update(|state| imported::use_imported_data(state, imported));
             // The closing dialog moves the keyboard focus, so this waits for a moment.
             TimeoutFuture::new(PAINT_MS).await;

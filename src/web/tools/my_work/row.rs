@@ -7,8 +7,8 @@ use crate::web::dom::owned::effect;
 use crate::web::dom::signal::State;
 use crate::web::loading::topics;
 use crate::web::state::work::change_work;
-use crate::web::widgets::work::{date_of, delete, offer_undo, once_per_double_click, open};
-use crate::work::{Id, Item, Kind, Store};
+use crate::web::widgets::work::{date_of, delete, offer_undo, open};
+use crate::work::{Id, Item, Kind, Store, distinct_title};
 use explainer::words::{capitalised, count};
 use leptos::prelude::*;
 use leptos::{ev, html};
@@ -29,10 +29,12 @@ pub struct Row {
 impl Row {
     pub fn all(store: &Store) -> Vec<Row> {
         let versions = store.versions();
-        store.all().iter().map(|item| Row::of(item, &versions, store)).collect()
+        let items = store.all();
+        let row = |item| Row::of(item, distinct_title(item, &items), &versions, store);
+        items.iter().map(row).collect()
     }
 
-    fn of(item: &Item, versions: &[Item], store: &Store) -> Row {
+    fn of(item: &Item, title: String, versions: &[Item], store: &Store) -> Row {
         let kind = item.id.kind;
         let mut facts = vec![capitalised(kind.noun())];
         let mut can_be_renamed = true;
@@ -55,7 +57,7 @@ impl Row {
 
         Row {
             id: item.id,
-            title: item.title(),
+            title,
             about: facts.join(" · "),
             is_stored: store.is_stored(item.id),
             versions: versions.iter().filter(|version| version.id == item.id).cloned().collect(),
@@ -76,7 +78,7 @@ pub fn ItemRow(row: Row) -> impl IntoView {
     let short_title = link::shorten(&title);
     let label = |verb: &str| format!("{verb} “{short_title}”");
     let copied = label("Copied") + ".";
-    let copy = move || {
+    let copy = move |_| {
         change_work(|store| store.copy(id));
         offer_undo(copied.clone());
     };
@@ -107,14 +109,14 @@ pub fn ItemRow(row: Row) -> impl IntoView {
                 type="button"
                 aria-label=label("Copy")
                 hidden=is_progress
-                on:click=once_per_double_click(copy)
+                on:click=copy
             >
                 "Copy"
             </button>
             <button
                 type="button"
                 aria-label=label("Delete")
-                on:click=once_per_double_click(move || delete(id))
+                on:click=move |_| delete(id)
             >
                 "Delete"
             </button>
@@ -159,7 +161,7 @@ fn RenameForm(id: Id, title: String, is_renaming: State<bool>) -> impl IntoView 
                 class="text"
                 aria-label=label
                 autocomplete="off"
-                prop:value=title
+                value=title
                 node_ref=field
             />
             <button type="submit">"Save"</button>

@@ -2,7 +2,7 @@
 
 use crate::web::dom::notice;
 use crate::web::state::work::change_work;
-use crate::web::widgets::work::{date_of, once_per_double_click};
+use crate::web::widgets::work::date_of;
 use crate::work::Item;
 use explainer::words::count;
 use leptos::prelude::*;
@@ -25,16 +25,19 @@ fn Version(version: Item) -> impl IntoView {
     let date = date_of(&version).unwrap_or_default();
     let what = format!("“{}” of {date}", link::shorten(&title));
     let label = format!("Restore {what}");
-    let restore = move || {
+    let preview_label = format!("Preview of {what}");
+    let preview = version.content();
+    let restore = move |_| {
         change_work(|store| store.restore_version(&version));
         notice::confirm(&format!("Restored {what}. What it replaced is now an earlier version."));
     };
     view! {
         <p>
             <span>{title} <small>{date}</small></span>
-            <button type="button" aria-label=label on:click=once_per_double_click(restore)>
+            <button type="button" aria-label=label on:click=restore>
                 "Restore"
             </button>
         </p>
+        <pre tabindex="0" role="group" aria-label=preview_label>{preview}</pre>
     }
 }
