@@ -13,6 +13,7 @@ mod figures;
 mod frames;
 mod front;
 mod fuzz;
+mod laws;
 mod layers;
 mod learning;
 mod manual;

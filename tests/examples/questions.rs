@@ -7,7 +7,7 @@ fn a_chart_is_simulated_at_each_stop_of_its_setting() {
     let setting = question.charted_settings().next().unwrap();
     let (run, _) = (topic.open)(&question.run);
 
-    let scale = Scale::of(question, setting, &*run, None).unwrap();
+    let scale = Scale::of(question, setting, &*run).unwrap();
     let plan = Plan::new(question, setting, scale, &*run).unwrap();
     let chart = plan.compute(topic);
 

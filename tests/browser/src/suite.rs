@@ -40,7 +40,10 @@ const QUICK: &[&str] = &[
     "own_simulation::a_value_beyond_the_range_leaves_the_question_and_one_press_leads_back",
     "plans::the_obvious_order_breaks_and_the_reader_edits_the_other",
     "see_it_run::the_reader_picks_lines_of_their_own_sheet",
+    "walks::quorum",
+    "leftovers::a_sheet_is_one_item_under_every_question",
     // Learning
+    "leftovers::a_figure_comes_alive_as_its_still_shows_it",
     "algorithm::the_rules_follow_the_readers_requests",
     "article::the_first_screen_answers_and_has_one_thing_to_press",
     "article::a_task_is_solved_by_keyboard_and_stays_solved",

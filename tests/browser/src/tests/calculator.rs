@@ -208,8 +208,7 @@ fn presets_replace_and_own_lines_come_back(page: &mut Page) -> Result<()> {
         &[],
     )?;
     page.wait_until(&format!("!document.querySelector('{FIELD}').value.includes('mine')"))?;
-    page.wait_text(".pad-head", "Put my own lines back")?;
-    page.run("[...document.querySelectorAll('.pad-head button')].at(-1).click()", &[])?;
+    page.press(".latest-work", "mine = 6 × 7")?;
     page.wait_until(&format!("document.querySelector('{FIELD}').value === 'mine = 6 × 7'"))?;
     page.assert_clean()
 }
@@ -296,7 +295,6 @@ fn two_sheets_are_compared(page: &mut Page) -> Result<()> {
     page.press(".which-row", "Change both")?;
     page.wait_text(".pad-head", "Sheet: A")?;
     equal("A is as it was", field()?.as_str(), Some(mine))?;
-    ensure!(!page.text(".pad-head")?.contains("Put my own lines back"), "nothing was replaced");
     // The link contains the sheets of both compared runs, so a reload keeps them.
     page.wait_until("/vs.sheet=.*4 TB/s.test(decodeURIComponent(location.hash))")?;
     page.reload()?;

@@ -38,17 +38,21 @@ fn a_sheet_that_is_pasted_over_can_be_restored(page: &mut Page) -> Result<()> {
     page.wait_until("location.hash.includes('5')")?;
     let paste = "const field = document.querySelector(arguments[0]);
         field.select();
-        field.dispatchEvent(new ClipboardEvent('paste', { bubbles: true }));
-        document.execCommand('insertText', false, 'users = 7');";
+        document.execCommand('insertText', false, 'orders = 7');";
     page.run(paste, &[json!(PAD)])?;
     page.wait_until("location.hash.includes('7')")?;
 
     page.open("#/work")?;
-    equal("my work", listed_titles(page)?, json!(["users = 7"]))?;
+    equal("my work", listed_titles(page)?, json!(["orders = 7"]))?;
     page.click(".versions summary")?;
-    page.wait_text(".versions", "users = 5")?;
+    page.wait_text(".versions pre", "users = 5")?;
     page.press(".versions", "Restore")?;
     page.wait_text(".work-list .open", "users = 5")?;
+    page.press(".work-list", "Rename")?;
+    page.wait_for(".work-list input:focus")?;
+    press_keys(page, "Shop")?;
+    page.key("Enter")?;
+    page.wait_text(".undoable", "Renamed to “Shop”")?;
     page.click(".work-list .open")?;
     page.wait_until(&format!("{SHEET} === 'users = 5'"))?;
     page.assert_clean()
@@ -103,7 +107,7 @@ fn a_refused_download_and_a_restore_without_room_still_ask(page: &mut Page) -> R
 }
 
 /// Opens a lecture with the slides One and Two, of which the second is selected.
-fn lecture_of_two(page: &Page) -> Result<()> {
+pub fn lecture_of_two(page: &Page) -> Result<()> {
     page.size(1280, 800)?;
     page.open("#/lecture")?;
     for title in ["One", "Two"] {
@@ -133,13 +137,10 @@ fn a_note_goes_on_while_another_tab_moves_and_removes_slides(page: &mut Page) ->
     page.run(IN_OTHER_TAB, &[json!("[data-slide='0'] button")])?;
     page.wait_until("other.document.querySelector('.slide-form input').value === 'Two'")?;
     page.run(IN_OTHER_TAB, &[json!(".slide-actions button:last-child")])?;
-    page.wait_text(".lecture-summary", "1 slide ·")?;
+    page.wait_until(&format!("!other.{MARKDOWN}.includes('## Two')"))?;
+    page.settle()?;
     press_keys(page, "xyz")?;
-    equal(
-        "typing in another slide",
-        page.eval(&format!("{MARKDOWN}.includes('xyz')"))?,
-        json!(false),
-    )?;
+    page.wait_until(&format!("/## Two[^#]*Notes: private notexyzend/.test(other.{MARKDOWN})"))?;
     close_second_tab(page, &first)?;
     page.assert_clean()
 }

@@ -33,10 +33,12 @@ mod keyboard;
 mod kits;
 mod known_numbers;
 mod lectures;
+mod leftovers;
 mod lessons;
 mod loading;
 mod my_work;
 mod offline;
+mod once;
 mod own_figure;
 mod own_lessons;
 mod own_question;
@@ -72,6 +74,7 @@ mod tour;
 mod transactions;
 mod typing;
 mod views;
+mod walks;
 mod what_if;
 
 use std::fmt;
@@ -141,6 +144,7 @@ pub fn sample_explainers() -> impl Iterator<Item = &'static Entry> {
 pub fn all() -> impl Iterator<Item = Test> {
     [
         slides::tests,
+        walks::tests,
         errors::tests,
         package::tests,
         places::tests,
@@ -148,6 +152,8 @@ pub fn all() -> impl Iterator<Item = Test> {
         drags::tests,
         my_work::tests,
         keeping::tests,
+        leftovers::tests,
+        once::tests,
         shared_computer::tests,
         offline::tests,
         deploys::tests,

@@ -54,7 +54,7 @@ pub fn listed_titles(page: &Page) -> Result<serde_json::Value> {
     page.eval("[...document.querySelectorAll('.work-list b')].map(it => it.textContent)")
 }
 
-fn double_click(page: &Page, within: &str, says: &str) -> Result<()> {
+pub fn double_click(page: &Page, within: &str, says: &str) -> Result<()> {
     page.wait_text(within, says)?;
     let script = "\
         const button = [...document.querySelectorAll(arguments[0] + ' button')]
@@ -119,12 +119,22 @@ fn homework_asks_who_is_there_and_can_be_removed(page: &mut Page) -> Result<()> 
     page.wait_text(".exam-hand-in", "1 of 2 answered")?;
 
     page.press(".exam-hand-in", "Remove my answers")?;
-    page.wait_text(".exam-students", "Continue as Ben")?;
+    page.wait_text(".removal", "cannot be undone")?;
+    // The question begins on its harmless answer.
+    page.wait_for(".removal button:focus")?;
+    page.key(" ")?;
+    page.wait_gone(".removal")?;
+    page.wait_text(".exam-hand-in", "1 of 2 answered")?;
     let has_name = "JSON.stringify([localStorage, sessionStorage]).includes('Ada')";
     equal("Ada in the storage", page.eval(has_name)?, json!(false))?;
-    page.press(".undoable", "Undo")?;
-    page.press(".exam-students", "Continue as Ada")?;
-    page.wait_text(".exam-hand-in", "1 of 2 answered")?;
+
+    page.press(".exam-hand-in", "Remove my answers")?;
+    page.press(".removal", "Remove them")?;
+    page.wait_text(".announced.done", "removed")?;
+    equal("offers to undo", page.count(".undoable")?, 0)?;
+    page.reload()?;
+    page.wait_text(".exam-students", "Continue as Ben")?;
+    equal("students", page.count(".exam-students li")?, 1)?;
     page.assert_clean()
 }
 

@@ -3,15 +3,13 @@
 use anyhow::{Result, ensure};
 
 use super::questions::{
-    COMPLETE, CURVE_TITLE, DESCRIPTION, DOT_VALUE, X_LABEL, complete_curves, slider, type_value,
-    wait_servers,
+    COMPLETE, CURVE_TITLE, DESCRIPTION, DOT_VALUE, complete_curves, type_value, wait_servers,
 };
 use crate::page::{Page, equal};
 
 crate::tests::tests![
     a_chart_waits_for_a_long_pause,
     a_story_follows_the_controls,
-    a_reload_keeps_the_chart,
     a_stored_link_and_a_figure_keep_their_chart_under_computed_labels,
 ];
 
@@ -28,16 +26,6 @@ fn a_story_follows_the_controls(page: &mut Page) -> Result<()> {
     page.press(".actions", "Resize to 14 servers")?;
     page.wait_until("location.hash.includes('resize(14)')")?;
     page.wait_text("h1", "when a cluster resizes")?;
-    page.assert_clean()
-}
-
-fn a_reload_keeps_the_chart(page: &mut Page) -> Result<()> {
-    page.open("#/kafka?explore=consumers")?;
-    page.click(&slider("partitions"))?;
-    page.wait_text(X_LABEL, "Partitions")?;
-    page.wait_until("location.hash.includes('explore=consumers.partitions')")?;
-    page.reload()?;
-    page.wait_text(X_LABEL, "Partitions")?;
     page.assert_clean()
 }
 

@@ -30,7 +30,7 @@ fn a_value_beyond_the_range_leaves_the_question_and_one_press_leads_back(
     let values =
         "['servers', 'vnodes', 'keys'].map(it => document.getElementById(`knob-${it}`).value)";
     equal("the settings", page.eval(values)?, json!(["40", "8", "1,000"]))?;
-    page.wait_until("location.hash.includes('servers=40') && !location.hash.includes('explore')")?;
+    page.wait_until("location.hash.includes('servers=40') && !location.hash.includes('explore=')")?;
 
     page.press("aside", "Back to “Balance”")?;
     wait_servers(page, 5)?;

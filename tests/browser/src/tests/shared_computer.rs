@@ -12,6 +12,7 @@ use crate::setup;
 crate::tests::tests![
     handing_in_offers_a_removal_that_the_next_student_cannot_undo,
     a_students_own_file_opens_as_homework,
+    a_new_homework_has_a_seal_of_its_own,
     the_single_file_stores_no_readable_answer_or_secret,
 ];
 
@@ -30,7 +31,7 @@ fn handing_in_offers_a_removal_that_the_next_student_cannot_undo(page: &mut Page
 
     page.follow(HOMEWORK)?;
     page.press(".exam-students", "Remove")?;
-    page.wait_text(".undoable", "Undo")?;
+    page.press(".removal", "Remove them")?;
     page.type_into(".exam-name input", "Ben\n")?;
     page.wait_text(".exam-hand-in", "0 of 2 answered")?;
     equal("offers to undo", page.count(".undoable")?, 0)?;
@@ -42,6 +43,30 @@ fn a_students_own_file_opens_as_homework(page: &mut Page) -> Result<()> {
     drop_files(page, &[("mine.homework.txt", HAND_IN)])?;
     page.press(".exam-students", "Continue as Student 7")?;
     page.wait_for(".exam-hand-in")?;
+    page.assert_clean()
+}
+
+fn a_new_homework_has_a_seal_of_its_own(page: &mut Page) -> Result<()> {
+    const LINK: &str = "document.querySelector('[aria-label=\"Link to the homework\"]')?.value";
+    let new_homework = || -> Result<String> {
+        page.open("#/exam?exercise=quorum/lost-disks")?;
+        page.wait_until(&format!("/seal=[0-9a-f]{{32}}/.test({LINK})"))?;
+        Ok(serde_json::from_value(page.eval(&format!("new URL({LINK}).hash"))?)?)
+    };
+    let seal_of = |link: &str| link.split('&').find(|it| it.starts_with("seal=")).map(String::from);
+    let (homework, another) = (new_homework()?, new_homework()?);
+    let [seal, other_seal] = [&homework, &another].map(|link| seal_of(link).unwrap_or_default());
+    ensure!(seal != other_seal, "two exams have {seal}");
+
+    page.open(&homework)?;
+    page.type_into(".exam-name input", "Ada\n")?;
+    page.type_into(&answer_field(1), "1")?;
+    page.wait_text(".exam-hand-in", "1 of 1 answered")?;
+    page.open(&homework.replace(&seal, &other_seal))?;
+    page.wait_for(".exam-name")?;
+    equal("students with the seed alone", page.count(".exam-students li")?, 0)?;
+    page.open(&homework)?;
+    page.wait_text(".exam-students", "Continue as Ada")?;
     page.assert_clean()
 }
 
