@@ -210,3 +210,14 @@ fn an_event_cannot_be_added_before_the_cursor() {
         assert!(why.contains("go back to an earlier event"), "{why}");
     }
 }
+
+/// This step's last event is the very end of its run.
+#[test]
+fn both_clients_can_act_after_the_last_event() {
+    for action in ["read(2,1)", "write(1,1)"] {
+        let mut figure = Figure::named("cache", 1);
+        figure.go_to(figure.events.steps(None).len());
+        assert_eq!(pressing::why_disabled(&figure.state, action), None);
+        assert_eq!(figure.check_press(action), Ok(()));
+    }
+}

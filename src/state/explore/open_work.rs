@@ -30,6 +30,8 @@ pub struct OpenWork {
     item: Option<Item>,
     /// The `input_of` the page's link when it was last looked at.
     input: Link,
+    /// The question that the page had then.
+    question: Option<&'static Question>,
 }
 
 /// The part of a link that the user has made, without the moment and the view.
@@ -126,7 +128,8 @@ fn form_of(state: &PageState) -> Option<Form> {
 impl OpenWork {
     pub fn new(state: &PageState, store: &Store) -> Option<OpenWork> {
         let kind = kind_of_work(state)?;
-        let mut work = OpenWork { kind, item: None, input: input_of(&complete_link(state)) };
+        let input = input_of(&complete_link(state));
+        let mut work = OpenWork { kind, item: None, input, question: state.latest_question() };
         work.find_item(state, store);
         Some(work)
     }
@@ -141,7 +144,7 @@ impl OpenWork {
         let has_same_input = |item: &Item| input_of(&link_of(item)) == self.input;
         let has_same_sheet = |item: &Item| {
             let run = state.run();
-            let stored = || run.begin_plain_beside(&link_of(item)).finish_plain().0;
+            let stored = || state.topic.begin(&link_of(item)).finish_plain().0;
             self.kind == Kind::Sheet && stored().annotated_text().text == run.annotated_text().text
         };
         let opened = store.open_in(&self.input.slug).and_then(|id| store.get(id));
@@ -169,6 +172,7 @@ impl OpenWork {
             return;
         }
         let input_before = std::mem::replace(&mut self.input, input_of(&complete_link(state)));
+        let question_before = std::mem::replace(&mut self.question, state.latest_question());
         if self.input == input_before {
             return;
         }
@@ -181,7 +185,8 @@ impl OpenWork {
         }
 
         let has_other_start = start_of(&self.input) != start_of(&input_before)
-            || variant_of(&self.input) != variant_of(&input_before);
+            || variant_of(&self.input) != variant_of(&input_before)
+            || (self.kind == Kind::Plan && self.question != question_before);
         if self.item.is_none() || has_other_start {
             // Undo may have led back to a stored item. The same text on a blank page is a copy.
             let nothing = blank_text(&self.input.slug, state.run().text_link_key());

@@ -30,6 +30,10 @@ fn applies(state: &PageState, question: &'static Question) -> bool {
 /// Follows each change of the run: the link's question opens if it applies, and an open one closes
 /// if it no longer does.
 pub(in crate::state) fn follow_input(state: &mut PageState) {
+    // A setting may have taken away the selected object, which the link then leaves out.
+    if state.run().followed().is_some() && state.run().link().follow.is_none() {
+        state.follow(None);
+    }
     let Some(question) = state.charted_question().filter(|_| !state.runs.is_replacing_first())
     else {
         return;

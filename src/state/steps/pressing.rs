@@ -12,7 +12,7 @@ use explainer::player::Change;
 use link::Link;
 use sim::Micros;
 use teaching::Step;
-use teaching::fact::evidence;
+use teaching::fact::{Evidence, evidence};
 use teaching::lesson::Attempt;
 use teaching::lesson::control::Press;
 
@@ -96,22 +96,10 @@ fn attempt_action(state: &mut PageState, step: &Step, action: &str) -> Result<()
         }
     }
 
-    if at_cursor.is_some() {
-        // An earlier press at this cursor has the same time, so acting alone would not drop it.
-        state.open_run(&attempt.link_at(now));
-    }
-    let earliest = attempt.earliest_action();
-    let outcome = state.change_at_rest(|run| {
-        run.seek(run.now().max(earliest));
-        run.seek(at_cursor.unwrap_or_else(|| run.ready_at(action)));
-        let before = run.extras().and_then(|run| evidence(run, step, &[]));
-        run.begin(Change::Act(action)).map(|()| before)
-    });
-    // On a slide, a refused action must not play the answer.
-    if outcome.is_err() && !state.lesson.is_presented {
-        play_attempt(state);
-    }
-    let before = outcome?;
+    let before = match at_cursor {
+        Some(at) => act_at(state, step, &attempt, (at, action.into())),
+        None => act_when_ready(state, step, attempt.earliest_action(), action)?,
+    };
 
     // Until the run is computed, only the time for which the action plays is unknown.
     let mut so_far = attempt.clone();
@@ -125,6 +113,42 @@ fn attempt_action(state: &mut PageState, step: &Step, action: &str) -> Result<()
         state.lesson.evidence_before_action = before;
     });
     Ok(())
+}
+
+/// Opens the attempt's run with one more action, which may lie beyond that run's end. This and the
+/// next function return what the step has shown before.
+fn act_at(
+    state: &mut PageState,
+    step: &Step,
+    attempt: &Attempt,
+    (at, action): (Micros, String),
+) -> Option<Evidence> {
+    let before = state.extras().and_then(|run| evidence(run, step, &[]));
+    let mut link = attempt.link_at(at);
+    link.actions.push((at, action));
+    state.pause();
+    state.open_run(&link);
+    state.finish_work();
+    before
+}
+
+fn act_when_ready(
+    state: &mut PageState,
+    step: &Step,
+    earliest: Micros,
+    action: &str,
+) -> Result<Option<Evidence>, String> {
+    let outcome = state.change_at_rest(|run| {
+        run.seek(run.now().max(earliest));
+        run.seek(run.ready_at(action));
+        let before = run.extras().and_then(|run| evidence(run, step, &[]));
+        run.begin(Change::Act(action)).map(|()| before)
+    });
+    // On a slide, a refused action must not play the answer.
+    if outcome.is_err() && !state.lesson.is_presented {
+        play_attempt(state);
+    }
+    outcome
 }
 
 /// For how long the action that was just done plays. `None` leaves that to `Attempt::acted`.

@@ -189,6 +189,15 @@ fn a_challenge_is_listed_as_passed_once_its_verdict_is_known() {
 }
 
 #[test]
+fn a_typed_sheet_is_not_taken_for_an_item_that_has_only_actions() {
+    let mut store = Memory::default().new_tab();
+    let mut page = Page::open("#/capacity?preset=photo-sharing", &store);
+    page.change(&mut store, |state| state.act("set(daily_users,7)"));
+    Page::open("#/capacity?preset=photo-sharing", &store).set_text(&mut store, "users = 5");
+    assert_eq!(titles(&store).len(), 2);
+}
+
+#[test]
 fn a_stored_sheet_that_is_pasted_into_a_new_one_stays_as_it_is() {
     let mut store = Memory::default().new_tab();
     let new_sheet = link::write(&blank("capacity", "sheet"));

@@ -52,7 +52,7 @@ pub fn Panel(result: Memo<Option<KeyResult>>) -> impl IntoView {
     });
     effect(move || {
         page.with_input(|_| ());
-        last_moment.track();
+        last_moment.with(|_| ());
         // Until a heavy change is computed, the chart stays that of the old run, as the picture does.
         if is_busy.get() {
             return;

@@ -104,7 +104,7 @@ fn another_change_is_another_plan(page: &mut Page) -> Result<()> {
     page.open("#/kafka?explore=change")?;
     page.wait_for(STEPS)?;
     type_value(page, "consumers", "12")?;
-    page.wait_until("location.hash.includes('consumers=12')")?;
+    page.wait_until("Object.values(localStorage).some(item => item.includes('consumers=12'))")?;
     page.click(".plan-change option[value='change-protocol']")?;
     page.wait_until("location.hash.includes('explore=change-protocol')")?;
     page.click(&format!("{STEPS} .remove"))?;

@@ -1,5 +1,4 @@
 // Reads what Explore shows, apart from what `docs/architecture.md` allows to differ after a reload.
-/* exported readScreen */
 
 const MAY_DIFFER = [
   // The history of Undo, and the message about the last press
@@ -47,7 +46,7 @@ function read(node, lines) {
 }
 
 /** Returns null while the page is still computing. */
-function readScreen() {
+globalThis.readScreen = () => {
   const busy = [...document.querySelectorAll("[aria-busy=true], .computing")];
   if (busy.some((it) => it.checkVisibility()) || !document.querySelector("main canvas[width]")) {
     return null;
@@ -61,4 +60,4 @@ function readScreen() {
     fragment: location.hash,
     storages: [{ ...localStorage }, { ...sessionStorage }],
   };
-}
+};

@@ -68,7 +68,7 @@ impl Actions for World {
         let (Action::Read(number, _) | Action::Write(number, _)) = *action else { return None };
         let previous = self.requests.iter().rev().find(|it| u32::from(it.client) + 1 == number)?;
         let mut messages = self.messages().iter().filter(|it| it.request == Some(previous.id));
-        let is_under_way = previous.is_open() || messages.any(|message| message.arrives >= now);
+        let is_under_way = previous.is_open() || messages.any(|message| message.arrives > now);
         let client = self.naming.client(previous.client);
         is_under_way.then(|| format!("the previous request of {client} is still under way"))
     }
